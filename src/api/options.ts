@@ -2,8 +2,8 @@
 // on a disposable cluster instead.
 import { z } from "zod";
 import { createError } from "../core/errors.ts";
-import { deployFields } from "../features/applications/playbook/schema/deploy.ts";
 import { BASELINE_RUNS } from "../features/gate/app/compare.ts";
+import { deployFields } from "../playbook/schema/deploy.ts";
 import { say } from "../text/say.ts";
 
 const text = z.string().min(1);

@@ -1,12 +1,10 @@
 // A playbook after parsing: every default filled in, every duration in milliseconds, every
 // parameter valid.
 
-import type { DeploySpec } from "../features/applications/core/deploy.ts";
-import type { Runbook } from "../features/runbooks/core/document.ts";
-import type { Machines, Values } from "../features/runbooks/core/settings.ts";
 import type { SiteGoal, SiteSpec } from "../features/sites/core/records.ts";
 import type { Message } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
+import type { DeploySpec } from "./application/deploy.ts";
 import type { Assertion } from "./assertion.ts";
 import type { Drill } from "./drill.ts";
 import type { FaultGoal } from "./fault-goal.ts";
@@ -18,6 +16,8 @@ import type { SuppliedPart, Watcher } from "./planning/supplied-part.ts";
 import type { ProbeKind, ProbeSpec } from "./probe.ts";
 import type { Alerting } from "./records/alarm.ts";
 import type { Rise } from "./rise.ts";
+import type { Runbook } from "./runbook/document.ts";
+import type { Machines, Values } from "./runbook/settings.ts";
 import type { Environment } from "./target/environment.ts";
 
 /**

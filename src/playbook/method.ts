@@ -1,11 +1,11 @@
 import type { MethodStep, Registry } from "../core/playbook.ts";
-import { readRunbookStep } from "../features/runbooks/playbook/runbook-step.ts";
 import { didYouMean, suggestFullName } from "../util/did-you-mean.ts";
 import { isObject } from "../util/json.ts";
 import { readExpectations } from "./expectation.ts";
 import { checkSchema, describe, type Judge, unknownKey } from "./judge.ts";
 import type { Path } from "./problem.ts";
 import { readRise } from "./rise.ts";
+import { readRunbookStep } from "./runbook-step.ts";
 import { checkStep, drillStep, holdStep, undoStep } from "./schema/method.ts";
 
 const KINDS = ["drill", "undo", "check", "hold", "runbook"] as const;

@@ -5,14 +5,12 @@ import type {
   Registry,
   TargetSpec,
 } from "../core/playbook.ts";
-import { toDeploySpec } from "../features/applications/playbook/schema/deploy.ts";
-import { checkRunbookSteps } from "../features/runbooks/playbook/runbook-step.ts";
-import { checkSites } from "../features/sites/playbook/sites.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, ownField } from "../util/json.ts";
 import { formatSize } from "../util/size.ts";
 import { checkReferences } from "./check-references.ts";
+import { checkSites } from "./check-sites.ts";
 import { readExpectations } from "./expectation.ts";
 import { plainValue } from "./expression.ts";
 import { checkSchema, describe, type Judge } from "./judge.ts";
@@ -22,8 +20,10 @@ import { readMethod } from "./method.ts";
 import { findForeignFile, findUnrelatedFile } from "./other-yaml.ts";
 import { readParameters } from "./parameters.ts";
 import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";
+import { checkRunbookSteps } from "./runbook-step.ts";
 import { toAlerting } from "./schema/alerting.ts";
 import { toCanarySpec } from "./schema/canaries.ts";
+import { toDeploySpec } from "./schema/deploy.ts";
 import { API_VERSION, COUNT_RULE, type PlaybookShape, playbookShape } from "./schema/schema.ts";
 import { checkSources, type NamedFile } from "./sources.ts";
 import { readStops, type Stops } from "./stops.ts";

@@ -1,5 +1,5 @@
+import type { Runbook } from "../../src/core/runbook/document.ts";
 import { attachContent } from "../../src/features/runbooks/content/attach.ts";
-import type { Runbook } from "../../src/features/runbooks/core/document.ts";
 import { readOutline } from "../../src/features/runbooks/outline.ts";
 import { splitSteps } from "../../src/features/runbooks/split.ts";
 

@@ -1,5 +1,6 @@
 // Runs playbooks in sequence, each on its target, and returns their outcomes.
 
+import { isSetUpError } from "../../core/application/deploy.ts";
 import { createError, errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT, type Outcome } from "../../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
@@ -9,7 +10,6 @@ import type { TargetOverrides } from "../../core/target/target-type.ts";
 import type { CountersignedPlan } from "../../evidence/approval/countersign.ts";
 import { splitByNode } from "../../features/applications/app/by-node.ts";
 import { deployToNamed, withServiceNeed } from "../../features/applications/app/deploy.ts";
-import { isSetUpError } from "../../features/applications/core/deploy.ts";
 import { predictionWatcher } from "../../features/predictions/app/watch-predictions.ts";
 import { hasRunbook, requireBlindable } from "../../features/runbooks/app/people.ts";
 import { preloadProbes } from "../../probes/client.ts";

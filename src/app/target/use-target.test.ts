@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { smallRegistry } from "../../../test/support/small-registry.ts";
+import type { DeploySource, DeploySpec } from "../../core/application/deploy.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import type { DeploySource, DeploySpec } from "../../features/applications/core/deploy.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { specFor } from "./target-spec.ts";
 import { parseNamed, parseTarget, resolveTarget } from "./use-target.ts";

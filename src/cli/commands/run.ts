@@ -6,10 +6,10 @@ import { loadApproval } from "../../app/run/approval.ts";
 import { resolveReportsDir } from "../../app/run/resolve-reports-dir.ts";
 import { runMany, runsExit, worstExit } from "../../app/run/run-many.ts";
 import { loadSigner } from "../../app/signing.ts";
+import { DEPLOY_FLAGS, isSetUpError } from "../../core/application/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { DEPLOY_OPTIONS } from "../../features/applications/cli/deploy-flags.ts";
-import { DEPLOY_FLAGS, isSetUpError } from "../../features/applications/core/deploy.ts";
 import { gateRuns } from "../../features/gate/app/gate-runs.ts";
 import {
   COMPARE_OPTION,

@@ -1,8 +1,8 @@
 // The command line's interface to a target type: create, open, list and destroy targets, and detect
 // that one is gone.
 
-import type { DeploySpec } from "../../features/applications/core/deploy.ts";
 import type { Text } from "../../text/say.ts";
+import type { DeploySpec } from "../application/deploy.ts";
 import type { Permission } from "../kube/permission.ts";
 import type { LocalKubernetesSpec, TargetSpec } from "../playbook.ts";
 import type { Target } from "./target.ts";

@@ -1,9 +1,9 @@
-import type { Deployed } from "../../features/applications/core/deploy.ts";
 import type { WeakSpot } from "../../features/runbooks/core/records/runbook.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { stableStringify } from "../../util/json.ts";
 import type { RelayedPorts } from "../../util/net/relayed.ts";
+import type { Deployed } from "../application/deploy.ts";
 import type { Overload } from "../backup/overload.ts";
 import type { Durability } from "../etcd/durability.ts";
 import type { HistoryPage } from "../etcd/key-history.ts";

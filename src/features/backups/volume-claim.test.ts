@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import type { VolumePlace } from "../../core/backup/volume-access.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { IMAGES } from "../../core/versions.ts";
-import type { VolumePlace } from "./core/data/volume-access.ts";
 import { inspectClaim } from "./volume-claim.ts";
 
 const KIND_HELPER = "docker.io/kindest/local-path-helper:v20241212-8ac705d0";

@@ -4,6 +4,7 @@
 import { isAbsolute, resolve } from "node:path";
 import { readKubeconfig } from "../../clients/kube/config.ts";
 import { mergeKubeconfigs, readKubeconfigFiles } from "../../clients/kube/kubeconfig-files.ts";
+import type { VolumeAccess, VolumePlace } from "../../core/backup/volume-access.ts";
 import { createError, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, Node, Pod } from "../../core/kube/objects.ts";
@@ -11,7 +12,6 @@ import { retryRead } from "../../core/patient-read.ts";
 import { IMAGES } from "../../core/versions.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { Env } from "../../util/files/user-folders.ts";
-import type { VolumeAccess, VolumePlace } from "./core/data/volume-access.ts";
 
 /** Identifies a cluster well enough for another process to find it again. */
 export interface SourceCluster {

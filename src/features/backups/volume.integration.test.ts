@@ -21,7 +21,7 @@ import {
   type TestPki,
   testPki,
 } from "../../../test/support/fake-apiserver.ts";
-import { volumeAccess, volumePermissions, volumePlace } from "./core/data/volume-access.ts";
+import { volumeAccess, volumePermissions, volumePlace } from "../../core/backup/volume-access.ts";
 import { fetchFromVolume } from "./volume.ts";
 import { removeReader } from "./volume-pod.ts";
 

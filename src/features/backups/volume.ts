@@ -7,6 +7,11 @@ import { join, posix } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { openKube } from "../../clients/kube/client.ts";
 import { PodCommandError } from "../../clients/kube/pod-exec.ts";
+import {
+  type VolumeAccess,
+  type VolumePlace,
+  volumePlace,
+} from "../../core/backup/volume-access.ts";
 import { createError, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { requireSpace } from "../../system/free-space.ts";
@@ -16,7 +21,6 @@ import type { Env } from "../../util/files/user-folders.ts";
 import { isIgnoredFolder, MAX_DEPTH } from "./candidates.ts";
 import type { Peek } from "./content.ts";
 import { keepOneCopy } from "./copies.ts";
-import { type VolumeAccess, type VolumePlace, volumePlace } from "./core/data/volume-access.ts";
 import { download } from "./download.ts";
 import type { FoundBackup } from "./found.ts";
 import { type Choice, chooseBackup, type Search } from "./newest.ts";

@@ -1,7 +1,7 @@
 // Where a reader may see other steps than Firedrill does.
 
+import { commandBlocks, type Runbook, type RunbookStep } from "../../core/runbook/document.ts";
 import { redactText } from "./content/secrets.ts";
-import { commandBlocks, type Runbook, type RunbookStep } from "./core/document.ts";
 import { findTyped } from "./typed.ts";
 
 const ALTERNATIVE =

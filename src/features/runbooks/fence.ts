@@ -1,7 +1,7 @@
 // Decides whether a code block runs, and separates its commands from prompts and sample output.
 
+import type { Block, LeftOut } from "../../core/runbook/document.ts";
 import { hasLikelyCommand, hasWellKnownCommand } from "./command-lines.ts";
-import type { Block, LeftOut } from "./core/document.ts";
 import { announcesOutput, blankTables, looksLikeOutput } from "./output.ts";
 import { isComplete } from "./shell.ts";
 

@@ -1,9 +1,14 @@
 // Finds what can't work in a runbook, without running any of it.
 import type { Problem } from "../../core/playbook.ts";
+import {
+  type Block,
+  commandBlocks,
+  type LeftOut,
+  type Runbook,
+} from "../../core/runbook/document.ts";
 import { type Call, findCalls } from "./calls.ts";
 import { checkCall, chooseRelease, type Mistake, type Versions } from "./check-call.ts";
 import { findDoubtfulStrikes } from "./content/struck.ts";
-import { type Block, commandBlocks, type LeftOut, type Runbook } from "./core/document.ts";
 import { findPlaceholders } from "./placeholders.ts";
 import { findSyntaxError, locate, parseShell } from "./shell.ts";
 import { minorOf } from "./tool-table.ts";

@@ -1,7 +1,7 @@
 // Cheat sheets, notes and sample output don't run, and whatever is left out is named.
 import { expect, test } from "vitest";
 import { fence, runbookFrom } from "../../../test/support/runbook-text.ts";
-import { commandBlocks } from "./core/document.ts";
+import { commandBlocks } from "../../core/runbook/document.ts";
 import { describeDoubts } from "./doubts.ts";
 import { describeLeftOut, describeLeftOutForPlan } from "./lint.ts";
 

@@ -1,8 +1,8 @@
 // Hosts and clusters that a block names itself. This catches mistakes; a script can always hide
 // where it connects.
 
+import type { Block } from "../../core/runbook/document.ts";
 import { type Call, findCalls, SSH_VALUE_FLAG, skipFlags, type Word } from "./calls.ts";
-import type { Block } from "./core/document.ts";
 import { locate } from "./shell.ts";
 
 type Kind = "ssh" | "context" | "kubeconfig" | "server" | "endpoints";

@@ -1,5 +1,5 @@
+import { type Block, commandBlocks, type Runbook } from "../../core/runbook/document.ts";
 import { findCalls } from "./calls.ts";
-import { type Block, commandBlocks, type Runbook } from "./core/document.ts";
 import { replaceMarks } from "./marks.ts";
 import { locate, parseShell } from "./shell.ts";
 

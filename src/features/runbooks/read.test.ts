@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { commandBlocks, type Runbook } from "./core/document.ts";
+import { commandBlocks, type Runbook } from "../../core/runbook/document.ts";
 import { reviewRunbook } from "./lint.ts";
 import { findOtherTargets } from "./other-targets.ts";
 import { readOutline } from "./outline.ts";

@@ -1,10 +1,10 @@
 import { readFileSync, statSync } from "node:fs";
 import type { Problem } from "../../core/playbook.ts";
+import type { Runbook } from "../../core/runbook/document.ts";
 import { sha256 } from "../../util/digest.ts";
 import { decodeText } from "../../util/files/decode-text.ts";
 import { formatSize } from "../../util/size.ts";
 import { attachContent } from "./content/attach.ts";
-import type { Runbook } from "./core/document.ts";
 import { normalize, readOutline } from "./outline.ts";
 import { findDeepNesting } from "./shell.ts";
 import { splitSteps } from "./split.ts";

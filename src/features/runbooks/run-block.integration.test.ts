@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { Block } from "./core/document.ts";
+import type { Block } from "../../core/runbook/document.ts";
 import { type BlockRequest, endBlocks, runBlock } from "./run-block.ts";
 
 const target = { machines: null, connection: () => ({ members: [], tls: null, kube: null }) };

@@ -1,6 +1,8 @@
 // Runs a runbook's blocks in bash, on the runner's machine or as root on the target's. Their text
 // travels by standard input, never in arguments.
 import { createError } from "../../core/errors.ts";
+import type { Block } from "../../core/runbook/document.ts";
+import { RUNNER } from "../../core/runbook/settings.ts";
 import type { Surroundings } from "../../core/target/surroundings.ts";
 import type { Target } from "../../core/target/target.ts";
 import { commandPlace } from "../../system/command-surroundings.ts";
@@ -9,8 +11,6 @@ import { readScript } from "../../system/read-script.ts";
 import { quote } from "../../system/shell-session.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
-import type { Block } from "./core/document.ts";
-import { RUNNER } from "./core/settings.ts";
 
 const RUN_BLOCK = readScript(import.meta.url, "run-block.sh");
 const SESSION = readScript(import.meta.url, "run-block-session.sh");

@@ -1,6 +1,6 @@
 // Reads shell without running it.
 import { forEachChild, type ParseError, parse, type SyntaxNode } from "unbash";
-import type { Block } from "./core/document.ts";
+import type { Block } from "../../core/runbook/document.ts";
 import { maskMarks } from "./marks.ts";
 
 const MAX_COMMAND_LENGTH = 16_384;

@@ -1,5 +1,5 @@
 // Picks the steps out of an outline. docs/reference/runbook-format.md states the rules.
-import type { LeftOut, Runbook, RunbookStep } from "./core/document.ts";
+import type { LeftOut, Runbook, RunbookStep } from "../../core/runbook/document.ts";
 import { type Fence, leaveOut } from "./fence.ts";
 import { CHEAT_SHEET, NOTES, RECAP } from "./note-titles.ts";
 import { LABEL_LEVEL, type Passage, type Section, STEP_LABEL } from "./outline.ts";

@@ -1,6 +1,5 @@
 // What people may type or apply besides the blocks that run. In doubt, it is listed.
 
-import { hasLikelyCommand } from "./command-lines.ts";
 import {
   flattenPieces,
   joinSpans,
@@ -9,8 +8,9 @@ import {
   type Piece,
   type Span,
   textRows,
-} from "./core/content.ts";
-import { commandBlocks, type Runbook } from "./core/document.ts";
+} from "../../core/runbook/content.ts";
+import { commandBlocks, type Runbook } from "../../core/runbook/document.ts";
+import { hasLikelyCommand } from "./command-lines.ts";
 import { readFence } from "./fence.ts";
 import { announcesOutput, blankTables, isOutputLabel } from "./output.ts";
 

@@ -1,6 +1,6 @@
 // Text that must not run, or not in another form than the reader sees.
 import { expect, test } from "vitest";
-import { commandBlocks } from "./core/document.ts";
+import { commandBlocks } from "../../core/runbook/document.ts";
 import { findOtherTargets } from "./other-targets.ts";
 import { readOutline, type Section } from "./outline.ts";
 import { fillPlaceholders, findAssigned } from "./placeholders.ts";

@@ -2,7 +2,6 @@
 
 import { z } from "zod";
 import type { Registry } from "../../core/playbook.ts";
-import { runbookStep } from "../../features/runbooks/playbook/schema.ts";
 import { isObject } from "../../util/json.ts";
 import { EXPRESSION_PATTERN } from "../expression.ts";
 import { parameterSchema, TYPE_NAMES } from "../parameters.ts";
@@ -24,6 +23,7 @@ import {
   undoStep,
   withinField,
 } from "./method.ts";
+import { runbookStep } from "./runbook-step.ts";
 import { API_VERSION, playbookShape } from "./schema.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 // Schema of the target that is started for a playbook.
 import { z } from "zod";
 import { size } from "../../core/fields.ts";
-import { deployFields } from "../../features/applications/playbook/schema/deploy.ts";
+import { deployFields } from "./deploy.ts";
 import { text } from "./fields.ts";
 
 /** Arguments of a Kubernetes component. */

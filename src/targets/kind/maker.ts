@@ -1,5 +1,11 @@
 // Creates kind clusters as requested by a playbook, the options of `run`, or `firedrill up`.
 
+import {
+  DEPLOY_FLAGS,
+  type DeploySpec,
+  deploysAnything,
+  overrideDeploy,
+} from "../../core/application/deploy.ts";
 import type { KindTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type {
   StartedTarget,
@@ -7,12 +13,6 @@ import type {
   TargetHost,
   TargetMaker,
 } from "../../core/target/target-type.ts";
-import {
-  DEPLOY_FLAGS,
-  type DeploySpec,
-  deploysAnything,
-  overrideDeploy,
-} from "../../features/applications/core/deploy.ts";
 import { say } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
 

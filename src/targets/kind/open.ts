@@ -3,7 +3,6 @@
 
 import { toLimits } from "../../core/limits.ts";
 import type { Target } from "../../core/target/target.ts";
-import { readDeployed } from "../../features/applications/targets/kind/deployed.ts";
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
@@ -15,6 +14,7 @@ import { openCluster } from "../cluster/open.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
 import { requireBalancer } from "./balancer.ts";
 import { type KindContainer, kindContainers, kindFrontUrl, unknownCluster } from "./cluster.ts";
+import { readDeployed } from "./deployed.ts";
 import { noteDaemon } from "./existence.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";

@@ -1,10 +1,10 @@
 // Restores a cluster's backup on the runner's machine, so that an exercise can include it.
 import { join } from "node:path";
 import { clusterUid } from "../../clients/kube/inventory.ts";
+import { volumePlace } from "../../core/backup/volume-access.ts";
 import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { TargetHost } from "../../core/target/target-type.ts";
-import { volumePlace } from "../../features/backups/core/data/volume-access.ts";
 import type { BackupOp } from "../../features/backups/targets/rehearsal/backup.ts";
 import { rehearsalPrograms } from "../../features/backups/targets/rehearsal/programs.ts";
 import { backupEntry } from "../../features/backups/targets/rehearsal/rehearse.ts";

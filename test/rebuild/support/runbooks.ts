@@ -1,7 +1,7 @@
 // What becomes of a written rebuild.md: people follow it, or it is edited for the worse.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { commandBlocks } from "../../../src/features/runbooks/core/document.ts";
+import { commandBlocks } from "../../../src/core/runbook/document.ts";
 import { type Cli, type Ended, eventsOfType, packageDir } from "../../e2e/support/cli.ts";
 import { sh } from "./lost.ts";
 

@@ -2,6 +2,7 @@
 
 import type { Io } from "../../../app/io.ts";
 import { createTargetHost } from "../../../app/target/open-target.ts";
+import { deploysAnything } from "../../../core/application/deploy.ts";
 import { createError } from "../../../core/errors.ts";
 import type { Playbook, TargetSpec } from "../../../core/playbook.ts";
 import { SERVICE_PROBE } from "../../../core/records/customers.ts";
@@ -9,7 +10,6 @@ import type { TargetName, TargetOverrides } from "../../../core/target/target-ty
 import { isRunnerAlive, listActive } from "../../../runner/state.ts";
 import { requireType, targetText } from "../../../targets/index.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { deploysAnything } from "../core/deploy.ts";
 
 /** Tells the deployment if these playbooks would find nothing to ask without a Service. */
 export function withServiceNeed(

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
+import type { DeploySource } from "../../../core/application/deploy.ts";
 import { savedText } from "../../../util/files/decode-text.ts";
 import { ownField } from "../../../util/json.ts";
-import type { DeploySource } from "../core/deploy.ts";
 import { type ProgramCall, type ProgramOutput, runProgram } from "./programs.ts";
 import { findValueSecrets, isSecretPath } from "./secrets.ts";
 

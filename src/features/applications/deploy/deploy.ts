@@ -1,5 +1,6 @@
 // Deploys prepared sources in order, waits for them, and records what now runs.
 
+import type { Deployed, DeployedImage, DeployedSource } from "../../../core/application/deploy.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
 import { isSystemNamespace } from "../../../core/kube/workload-status.ts";
@@ -7,7 +8,6 @@ import { retryRead } from "../../../core/patient-read.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { wallNow } from "../../../util/clock.ts";
-import type { Deployed, DeployedImage, DeployedSource } from "../core/deploy.ts";
 import { isCustomResource, listContainers, type ManifestObject } from "./documents.ts";
 import { isSameImage } from "./image-name.ts";
 import { installSource } from "./install.ts";

@@ -1,10 +1,10 @@
 // Finds all that is wrong with a deployment before there is a cluster.
 
+import type { DeploySpec } from "../../../core/application/deploy.ts";
 import { isSystemNamespace } from "../../../core/kube/workload-status.ts";
 import type { NeededProgram } from "../../../system/requirements.ts";
 import { say } from "../../../text/say.ts";
 import { ownField } from "../../../util/json.ts";
-import type { DeploySpec } from "../core/deploy.ts";
 import {
   apiGroup,
   isCustomResource,

@@ -2,12 +2,12 @@
 
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
+import type { DeploySource, SourceType } from "../../../core/application/deploy.ts";
 import { say } from "../../../text/say.ts";
 import { compareText } from "../../../util/compare.ts";
 import { decodeText } from "../../../util/files/decode-text.ts";
 import { isFolder } from "../../../util/files/is-folder.ts";
 import { formatSize } from "../../../util/size.ts";
-import type { DeploySource, SourceType } from "../core/deploy.ts";
 import {
   adviseOnChart,
   adviseOnKustomization,

@@ -1,9 +1,9 @@
 // The results of an application's workloads, as the terminal and Markdown show them.
 
+import type { Deployed } from "../../../core/application/deploy.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
-import type { Deployed } from "../core/deploy.ts";
 import type { LikelyCause, WorkloadResult } from "../core/records.ts";
 
 /** Each cause once, although it may explain several runs. */

@@ -2,11 +2,11 @@
 // plan's digest covers.
 import { relative } from "node:path";
 import type { Problem, RunbookSpec } from "../../../core/playbook.ts";
+import { commandBlocks, type Runbook } from "../../../core/runbook/document.ts";
 import type { PlaybookFile } from "../../../playbook/parse.ts";
 import type { Finding } from "../../../playbook/problem.ts";
 import { suggestFullName } from "../../../util/did-you-mean.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../../util/files/package-files.ts";
-import { commandBlocks, type Runbook } from "../core/document.ts";
 import { matchesKey, stepSettings } from "../core/steps.ts";
 import { findAssigned, findPlaceholders } from "../placeholders.ts";
 import { readRunbook } from "../read.ts";

@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
 import type { Problem, RunbookSpec } from "../../../core/playbook.ts";
+import { commandBlocks, type Runbook } from "../../../core/runbook/document.ts";
 import { messageText } from "../../../text/say.ts";
 import { redact } from "../../../util/redact.ts";
 import type { Versions } from "../check-call.ts";
-import { commandBlocks, type Runbook } from "../core/document.ts";
 import { stepSettings } from "../core/steps.ts";
 import { describeDoubts } from "../doubts.ts";
 import { reviewRunbook } from "../lint.ts";

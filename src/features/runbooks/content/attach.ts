@@ -6,8 +6,13 @@ import {
   type Piece,
   stepPieces,
   textRows,
-} from "../core/content.ts";
-import { commandBlocks, type LeftOut, type Runbook, type RunbookStep } from "../core/document.ts";
+} from "../../../core/runbook/content.ts";
+import {
+  commandBlocks,
+  type LeftOut,
+  type Runbook,
+  type RunbookStep,
+} from "../../../core/runbook/document.ts";
 import { bareTitle, shortTitle } from "../split.ts";
 import { readContent } from "./read.ts";
 import { commentOutStruck, strikeListings } from "./struck.ts";

@@ -1,6 +1,12 @@
 // Reads a runbook for people. The outline reads it for steps, whose titles a plan's digest covers.
 import markdownIt, { type Token } from "markdown-it";
-import { joinSpans, type Listing, markStrikes, type Piece, type Span } from "../core/content.ts";
+import {
+  joinSpans,
+  type Listing,
+  markStrikes,
+  type Piece,
+  type Span,
+} from "../../../core/runbook/content.ts";
 import { readFence } from "../fence.ts";
 import { BURIED_FENCE, normalize } from "../outline.ts";
 import { redactCell, redactText } from "./secrets.ts";

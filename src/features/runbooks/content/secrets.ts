@@ -1,7 +1,7 @@
 // The whole file goes into the journal, whose own redaction sees only one string at a time.
 
+import { joinSpans, type Row, type Span } from "../../../core/runbook/content.ts";
 import { redactOutput } from "../../../util/redact.ts";
-import { joinSpans, type Row, type Span } from "../core/content.ts";
 
 const SECRET_IN_ADDRESS =
   /([?&#][\w-]{0,40}(?:token|secret|signature|credential|password)=|[?&](?:sig|key|auth)=|hooks\.slack\.com\/services\/)[^\s&#"']+/gi;

@@ -1,6 +1,6 @@
 // Inline Markdown and HTML as spans of text.
 import type { Token } from "markdown-it";
-import type { Span } from "../core/content.ts";
+import type { Span } from "../../../core/runbook/content.ts";
 import { redactSpans } from "./secrets.ts";
 
 type Style = Omit<Span, "text" | "address">;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fence, runbookFrom } from "../../../../test/support/runbook-text.ts";
-import { commandBlocks } from "../core/document.ts";
+import { commandBlocks } from "../../../core/runbook/document.ts";
 import { findDoubtfulStrikes } from "./struck.ts";
 
 const RM = fence("rm -r data");

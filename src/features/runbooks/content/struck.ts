@@ -1,6 +1,12 @@
 // Markdown can't strike out a code block, so authors strike out the words that introduce it.
-import { flattenPieces, joinSpans, openingSpans, type Piece, type Span } from "../core/content.ts";
-import { commandBlocks, type Runbook, type RunbookStep } from "../core/document.ts";
+import {
+  flattenPieces,
+  joinSpans,
+  openingSpans,
+  type Piece,
+  type Span,
+} from "../../../core/runbook/content.ts";
+import { commandBlocks, type Runbook, type RunbookStep } from "../../../core/runbook/document.ts";
 import { isComplete } from "../shell.ts";
 import { bareTitle } from "../split.ts";
 

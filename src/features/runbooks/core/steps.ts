@@ -1,5 +1,5 @@
 import type { RunbookSpec, RunbookStepSettings } from "../../../core/playbook.ts";
-import type { RunbookStep } from "./document.ts";
+import type { RunbookStep } from "../../../core/runbook/document.ts";
 
 export function matchesKey({ number, title, parts }: RunbookStep, key: string): boolean {
   return [

@@ -1,7 +1,6 @@
 // A login opens a shell or a prompt, into which a person types the next commands.
 // Firedrill gives it no input, so it would end at once, and those commands would run outside it.
 import type { RunbookSpec } from "../../../core/playbook.ts";
-import { type Message, say } from "../../../text/say.ts";
 import {
   flattenPieces,
   joinSpans,
@@ -9,9 +8,10 @@ import {
   type Piece,
   type Span,
   textRows,
-} from "../core/content.ts";
-import { type Block, commandBlocks, type Runbook } from "../core/document.ts";
-import { RUNNER } from "../core/settings.ts";
+} from "../../../core/runbook/content.ts";
+import { type Block, commandBlocks, type Runbook } from "../../../core/runbook/document.ts";
+import { RUNNER } from "../../../core/runbook/settings.ts";
+import { type Message, say } from "../../../text/say.ts";
 import { matchesKey, stepSettings } from "../core/steps.ts";
 import { fillPlaceholders } from "../placeholders.ts";
 import { locate } from "../shell.ts";

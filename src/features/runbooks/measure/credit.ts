@@ -1,8 +1,8 @@
 // Decides whether a repair by people was the runbook's. They may amend their answers until the run
 // ends, so only the whole journal can tell.
 import type { EventOf } from "../../../core/records/event.ts";
+import { commandBlocks } from "../../../core/runbook/document.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { commandBlocks } from "../core/document.ts";
 import type { Doubt, RunbookEnded, ShownStep, StageAnswer } from "../core/records/runbook.ts";
 import { findAssessment, listAnswers } from "./answers.ts";
 import type { RunbookFacts } from "./facts.ts";

@@ -1,11 +1,11 @@
 // A runbook in a page. None of the file's own HTML gets through, and no image is loaded.
 
+import { type Piece, type Row, readStrikes, type Span } from "../../../core/runbook/content.ts";
 import { type Markup, markup, NOTHING } from "../../../report/html/markup.ts";
 import { unfold } from "../../../report/html/parts.ts";
 import { joinWith } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
 import { wasRedacted } from "../../../util/redact.ts";
-import { type Piece, type Row, readStrikes, type Span } from "../core/content.ts";
 import type { ShownStep } from "../core/records/runbook.ts";
 import { type ShownCode, type ShownRunbook, selectCode, selectPreface } from "./select.ts";
 

@@ -1,18 +1,18 @@
 // Which part of a runbook people see at which step. Terminal, live page and report all draw from
 // this.
 
-import { say, type Text } from "../../../text/say.ts";
-import { shellWords } from "../../../util/shell-words.ts";
 import {
   flattenPieces,
   type Listing,
   openingSpans,
   type Piece,
   stepPieces,
-} from "../core/content.ts";
-import type { Block } from "../core/document.ts";
+} from "../../../core/runbook/content.ts";
+import type { Block } from "../../../core/runbook/document.ts";
+import { RUNNER } from "../../../core/runbook/settings.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { shellWords } from "../../../util/shell-words.ts";
 import type { RunbookStarted, ShownStep } from "../core/records/runbook.ts";
-import { RUNNER } from "../core/settings.ts";
 
 export type ShownRunbook = Pick<RunbookStarted, "steps" | "content" | "title">;
 

@@ -1,10 +1,16 @@
 // A runbook as plain lines. No meaning depends on colour, and code is never cut, wrapped or
 // indented, so that a copied here-document still works.
 
+import {
+  mergeByStrike,
+  type Piece,
+  type Row,
+  readStrikes,
+  type Span,
+} from "../../../core/runbook/content.ts";
 import { oneLine } from "../../../report/html/escape.ts";
 import { concat, joinWith, reword } from "../../../text/layout.ts";
 import { atPrint, messageText, say, type Text } from "../../../text/say.ts";
-import { mergeByStrike, type Piece, type Row, readStrikes, type Span } from "../core/content.ts";
 import type { ShownStep } from "../core/records/runbook.ts";
 import { type ShownCode, selectCode } from "./select.ts";
 

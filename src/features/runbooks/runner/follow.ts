@@ -3,6 +3,7 @@
 
 import { blameOverload } from "../../../core/backup/overload.ts";
 import { recordField } from "../../../core/records/recorded.ts";
+import { commandBlocks, type RunbookStep } from "../../../core/runbook/document.ts";
 import { type DeferredProof } from "../../../runner/steps/context.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
@@ -10,7 +11,6 @@ import { formatDuration } from "../../../util/duration.ts";
 import { holdsWithin } from "../../../util/holds-within.ts";
 import { poll } from "../../../util/poll.ts";
 import { findProcedureProblem } from "../../backups/core/rebuild.ts";
-import { commandBlocks, type RunbookStep } from "../core/document.ts";
 import type { RunbookEnded, Stage, StageAnswer } from "../core/records/runbook.ts";
 import { stepSettings } from "../core/steps.ts";
 import { type HealthWatch, watchHealth } from "./health.ts";

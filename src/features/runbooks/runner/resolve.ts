@@ -1,13 +1,18 @@
 // Resolves a runbook's machines and values against the cluster and the victims of its faults.
 import { createError } from "../../../core/errors.ts";
 import type { RunbookSpec } from "../../../core/playbook.ts";
+import { type Block, commandBlocks, type RunbookStep } from "../../../core/runbook/document.ts";
+import {
+  type Machines,
+  PLAIN_VALUE,
+  RUNNER,
+  type ValueSource,
+} from "../../../core/runbook/settings.ts";
 import { type NewMachines } from "../../../core/target/target.ts";
 import { type ClusterView, membersOn } from "../../../core/target/view.ts";
 import { say } from "../../../text/say.ts";
 import { type Json, ownField } from "../../../util/json.ts";
-import { type Block, commandBlocks, type RunbookStep } from "../core/document.ts";
 import type { ShownStep } from "../core/records/runbook.ts";
-import { type Machines, PLAIN_VALUE, RUNNER, type ValueSource } from "../core/settings.ts";
 import { stepSettings } from "../core/steps.ts";
 import { fillPlaceholders } from "../placeholders.ts";
 

@@ -2,6 +2,7 @@
 // known error phrases are taken from it.
 import { showsTimeout } from "../../../core/backup/overload.ts";
 import type { RunbookSpec } from "../../../core/playbook.ts";
+import { type Block, commandBlocks, type RunbookStep } from "../../../core/runbook/document.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { checkExpectation } from "../../../runner/check.ts";
 import { inboxFolder } from "../../../runner/state.ts";
@@ -9,7 +10,6 @@ import type { StepContext } from "../../../runner/steps/context.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { redactOutput } from "../../../util/redact.ts";
-import { type Block, commandBlocks, type RunbookStep } from "../core/document.ts";
 import { stepSettings } from "../core/steps.ts";
 import { type BlockResult, runBlock } from "../run-block.ts";
 import { blocksOn, requireLoaded, resolveMachines, type Scene } from "./resolve.ts";

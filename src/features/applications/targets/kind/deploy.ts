@@ -1,5 +1,6 @@
 // Deploys a team's application to a kind cluster, and keeps the record of it for reports.
 import { openKube } from "../../../../clients/kube/client.ts";
+import type { Deployed, DeploySpec } from "../../../../core/application/deploy.ts";
 import { createError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import type { Pod } from "../../../../core/kube/objects.ts";
@@ -17,12 +18,12 @@ import {
   createKind,
   removeUnfinished,
 } from "../../../../targets/kind/create.ts";
+import { readDeployed, writeDeployed } from "../../../../targets/kind/deployed.ts";
 import { type RelayMode, reachKindApi, relayMode } from "../../../../targets/kind/reach.ts";
 import { isOwnCluster, readRecord } from "../../../../targets/kind/record.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import { deadline } from "../../../../util/clock.ts";
-import type { Deployed, DeploySpec } from "../../core/deploy.ts";
 import { deploySources } from "../../deploy/deploy.ts";
 import { isSameImage } from "../../deploy/image-name.ts";
 import {
@@ -34,7 +35,6 @@ import {
 } from "../../deploy/prepare.ts";
 import { setUpError } from "../../deploy/problems.ts";
 import type { Rendered } from "../../deploy/render.ts";
-import { readDeployed, writeDeployed } from "./deployed.ts";
 import { describeMissingImage, findImage, type LocalImage, loadImages } from "./images.ts";
 
 const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";

@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { createReadStream, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
+import type { DeployedImage } from "../../../../core/application/deploy.ts";
 import { KIND_VERSION } from "../../../../core/versions.ts";
 import { docker } from "../../../../nodes/access/docker/command.ts";
 import { kind } from "../../../../targets/kind/kind-command.ts";
 import { say, type Text } from "../../../../text/say.ts";
-import type { DeployedImage } from "../../core/deploy.ts";
 import { type SetUpProblem, setUpError } from "../../deploy/problems.ts";
 import { lastLines } from "../../deploy/programs.ts";
 

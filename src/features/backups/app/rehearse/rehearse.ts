@@ -9,6 +9,7 @@ import { loadRegistry } from "../../../../app/registry.ts";
 import { type RunDone, runMany, runsExit } from "../../../../app/run/run-many.ts";
 import { loadSigner } from "../../../../app/signing.ts";
 import { resolveTarget } from "../../../../app/target/use-target.ts";
+import { volumePlace } from "../../../../core/backup/volume-access.ts";
 import { createError } from "../../../../core/errors.ts";
 import { EXIT } from "../../../../core/outcome.ts";
 import type { Playbook } from "../../../../core/playbook.ts";
@@ -18,7 +19,6 @@ import { say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { parseDuration } from "../../../../util/duration.ts";
 import { SHIPPED_PREFIX } from "../../../../util/files/package-files.ts";
-import { volumePlace } from "../../core/data/volume-access.ts";
 import { countClusterObjects } from "./backup-comparison.ts";
 import {
   existingPath,

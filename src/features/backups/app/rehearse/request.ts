@@ -4,11 +4,11 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Io } from "../../../../app/io.ts";
 import type { TargetChoice } from "../../../../app/target/use-target.ts";
+import { volumePlace } from "../../../../core/backup/volume-access.ts";
 import { createError, FiredrillError, recodeError } from "../../../../core/errors.ts";
 import { say } from "../../../../text/say.ts";
 import { parseDuration } from "../../../../util/duration.ts";
 import { hasBucketScheme } from "../../../../util/files/bucket-address.ts";
-import { volumePlace } from "../../core/data/volume-access.ts";
 
 /** Each is explained by the flag of the same name in `firedrill rehearse-backup --help`. */
 export const TEXT_SETTINGS = [

@@ -1,13 +1,13 @@
 // Parameters and proof shared by all backup rehearsals.
 import { z } from "zod";
 import { backupSubject } from "../../../../core/backup/subject.ts";
+import { volumeAccess, volumePlace } from "../../../../core/backup/volume-access.ts";
 import type { BackupHistory, Proof } from "../../../../core/drill.ts";
 import { recordField } from "../../../../core/records/recorded.ts";
 import { unproved } from "../../../../drills/shared/unproved.ts";
 import { say } from "../../../../text/say.ts";
 import { parseDuration } from "../../../../util/duration.ts";
 import type { Json } from "../../../../util/json.ts";
-import { volumeAccess, volumePlace } from "../../core/data/volume-access.ts";
 import { comparisonSchema } from "../../core/evidence.ts";
 import { readInspection } from "../../core/inspection.ts";
 import { blockingAnswers, judgeBackup } from "../../core/verdict.ts";

@@ -3,6 +3,7 @@
 
 import { mkdir, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { volumeAccess } from "../../../../core/backup/volume-access.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import { isOlderMinor } from "../../../../core/versions.ts";
 import { NAME_ANOTHER, readBackup } from "../../../../operations/etcd/backup.ts";
@@ -20,7 +21,6 @@ import { counted, messageText, say } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { monoMs, wallNow } from "../../../../util/clock.ts";
 import type { Env } from "../../../../util/files/user-folders.ts";
-import { volumeAccess } from "../../core/data/volume-access.ts";
 import type { BackupEvidence } from "../../core/evidence.ts";
 import { type BackupFinding, type BackupInspection, finding } from "../../core/inspection.ts";
 import { judgeNamedFiles } from "../../kit/judge-kit.ts";

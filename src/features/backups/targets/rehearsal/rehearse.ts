@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { volumeAccess, volumePlace } from "../../../../core/backup/volume-access.ts";
 import { createError, FiredrillError } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import { THIS_MACHINE } from "../../../../core/target/need.ts";
@@ -22,7 +23,6 @@ import { orUnknown } from "../../../../util/attempt.ts";
 import { bucketPlace } from "../../../../util/files/bucket-address.ts";
 import type { Env } from "../../../../util/files/user-folders.ts";
 import type { Json } from "../../../../util/json.ts";
-import { volumeAccess, volumePlace } from "../../core/data/volume-access.ts";
 import { restoreDatabase } from "../../database/restore.ts";
 import { postgresFolder, removeScratchPostgres } from "../../database/scratch-postgres.ts";
 import { findBackup } from "../../find.ts";

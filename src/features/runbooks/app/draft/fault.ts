@@ -1,6 +1,6 @@
 // Guesses which fault a runbook repairs.
-import { flattenPieces, joinSpans, openingSpans } from "../../core/content.ts";
-import { commandBlocks, type Runbook } from "../../core/document.ts";
+import { flattenPieces, joinSpans, openingSpans } from "../../../../core/runbook/content.ts";
+import { commandBlocks, type Runbook } from "../../../../core/runbook/document.ts";
 import { findTyped } from "../../typed.ts";
 
 export interface Fault {

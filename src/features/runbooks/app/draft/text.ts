@@ -1,10 +1,14 @@
 // The YAML of a playbook that drills a runbook.
 
+import {
+  commandBlocks,
+  type Runbook,
+  type RunbookStep,
+} from "../../../../core/runbook/document.ts";
+import { MACHINE_GROUPS, VALUE_SOURCES } from "../../../../core/runbook/settings.ts";
 import type { Environment } from "../../../../core/target/environment.ts";
 import { redact } from "../../../../util/redact.ts";
 import type { Danger } from "../../../exercises/core/records/exercise.ts";
-import { commandBlocks, type Runbook, type RunbookStep } from "../../core/document.ts";
-import { MACHINE_GROUPS, VALUE_SOURCES } from "../../core/settings.ts";
 import { matchesKey } from "../../core/steps.ts";
 import { findPlaceholders } from "../../placeholders.ts";
 import type { Clue, Fault } from "./fault.ts";

@@ -2,8 +2,8 @@
 // following the runbook.
 
 import type { FromMessage } from "../../../../core/records/recorded.ts";
-import type { Piece } from "../content.ts";
-import type { RunbookStep } from "../document.ts";
+import type { Piece } from "../../../../core/runbook/content.ts";
+import type { RunbookStep } from "../../../../core/runbook/document.ts";
 
 /**
  * People first notice the fault, then decide on the runbook, then take its numbered steps.

@@ -1,7 +1,7 @@
 // Access to a backup in a PersistentVolumeClaim: pvc://NAMESPACE/CLAIM/PATH.
 import { z } from "zod";
-import type { Permission } from "../../../../core/kube/permission.ts";
-import { say } from "../../../../text/say.ts";
+import { say } from "../../text/say.ts";
+import type { Permission } from "../kube/permission.ts";
 
 /** Kubernetes' own rules for names. */
 const ADDRESS = /^pvc:\/\/([a-z0-9][a-z0-9-]{0,62})\/([a-z0-9][a-z0-9.-]{0,252})(?:\/(.*))?$/s;

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { duration } from "../../../core/fields.ts";
-import { siteField, slots, span, text } from "../../../playbook/schema/fields.ts";
-import { stepName } from "../../../playbook/schema/method.ts";
-import { MACHINE_GROUPS, PLAIN_VALUE, VALUE_SOURCES } from "../core/settings.ts";
+import { duration } from "../../core/fields.ts";
+import { MACHINE_GROUPS, PLAIN_VALUE, VALUE_SOURCES } from "../../core/runbook/settings.ts";
+import { siteField, slots, span, text } from "./fields.ts";
+import { stepName } from "./method.ts";
 
 const machines = z.union([z.enum(MACHINE_GROUPS), z.array(text()).min(1)], {
   error: `one of ${MACHINE_GROUPS.join(", ")}, or a list of machines`,

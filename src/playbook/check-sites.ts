@@ -4,10 +4,10 @@ import {
   type Playbook,
   type Registry,
   stepExpectations,
-} from "../../../core/playbook.ts";
-import type { Path, Report } from "../../../playbook/problem.ts";
-import { isObject } from "../../../util/json.ts";
-import { SITE_LEDGER } from "../core/records.ts";
+} from "../core/playbook.ts";
+import { SITE_LEDGER } from "../features/sites/core/records.ts";
+import { isObject } from "../util/json.ts";
+import type { Path, Report } from "./problem.ts";
 
 type Parts = Pick<Playbook, "method" | "probes" | "lifelines" | "steadyState"> & {
   readonly expect: readonly Expectation[];

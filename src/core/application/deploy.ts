@@ -1,5 +1,5 @@
 // A team's own application on a disposable cluster: what to deploy, and the record of it.
-import { FiredrillError } from "../../../core/errors.ts";
+import { FiredrillError } from "../errors.ts";
 
 /** Manifests, a Kustomize folder or a Helm chart. Paths are absolute or start at the cwd. */
 export interface DeploySource {

@@ -1,10 +1,10 @@
 // The record of what was deployed to a kind cluster.
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { kindDir } from "../../../../targets/kind/record.ts";
-import { writeFileAtomic } from "../../../../util/files/atomic-file.ts";
-import { ownField, parseJson } from "../../../../util/json.ts";
-import type { Deployed } from "../../core/deploy.ts";
+import type { Deployed } from "../../core/application/deploy.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { ownField, parseJson } from "../../util/json.ts";
+import { kindDir } from "./record.ts";
 
 const FORMAT = 1;
 

@@ -1,8 +1,8 @@
 // Schema of the application that `spec.target` deploys. The library's options have the same shape.
 import { z } from "zod";
-import { duration } from "../../../../core/fields.ts";
-import { text } from "../../../../playbook/schema/fields.ts";
-import type { DeploySpec } from "../../core/deploy.ts";
+import type { DeploySpec } from "../../core/application/deploy.ts";
+import { duration } from "../../core/fields.ts";
+import { text } from "./fields.ts";
 
 const source = z.strictObject({
   path: text().meta({

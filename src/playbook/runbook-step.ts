@@ -1,10 +1,10 @@
-import { isHandedOver } from "../../../core/ending-step.ts";
-import type { Expectation, MethodStep, Registry, RunbookSpec } from "../../../core/playbook.ts";
-import { readExpectations } from "../../../playbook/expectation.ts";
-import { checkSchema, type Judge } from "../../../playbook/judge.ts";
-import type { Path, Report } from "../../../playbook/problem.ts";
-import { formatDuration } from "../../../util/duration.ts";
-import { runbookStep } from "./schema.ts";
+import { isHandedOver } from "../core/ending-step.ts";
+import type { Expectation, MethodStep, Registry, RunbookSpec } from "../core/playbook.ts";
+import { formatDuration } from "../util/duration.ts";
+import { readExpectations } from "./expectation.ts";
+import { checkSchema, type Judge } from "./judge.ts";
+import type { Path, Report } from "./problem.ts";
+import { runbookStep } from "./schema/runbook-step.ts";
 
 export function readRunbookStep(
   raw: unknown,
