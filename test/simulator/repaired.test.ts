@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import type { Target } from "../../src/core/target/target.ts";
-import { proposeRunbookFixes } from "../../src/features/runbooks/measure/proposals.ts";
+import { proposeRunbookFixes } from "../../src/features/exercises/measure/runbook-fixes.ts";
 import { foldRun } from "../../src/measure/fold/fold.ts";
 import { printRecord } from "../../src/measure/fold/print-record.ts";
 import { messageText } from "../../src/text/say.ts";

@@ -3,7 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { type AnyObject, getObjects, getPath, getString } from "../../../core/kube/api-signs.ts";
 import { hmacSha256 } from "../../../util/digest.ts";
-import { readComponentSettings } from "../../rebuild/component-settings.ts";
+import { readComponentSettings } from "./component-settings.ts";
 import { isInSystemNamespace, qualifiedName } from "./workload.ts";
 
 const KEY = randomBytes(32).toString("hex");

@@ -1,9 +1,9 @@
 // Reads the settings of kube-proxy and the kubelet from their ConfigMaps. kubeadm formats these
 // again and fills in defaults, so they are compared setting by setting.
 import { parseDocument } from "yaml";
-import { type AnyObject, getString } from "../../core/kube/api-signs.ts";
-import { isObject } from "../../util/json.ts";
-import { qualifiedName } from "../backups/kit/workload.ts";
+import { type AnyObject, getString } from "../../../core/kube/api-signs.ts";
+import { isObject } from "../../../util/json.ts";
+import { qualifiedName } from "./workload.ts";
 
 const SETTINGS_KEY: ReadonlyMap<string, string> = new Map([
   ["kube-system/kube-proxy", "config.conf"],
