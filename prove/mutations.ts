@@ -1,6 +1,6 @@
 // Changes the safety rules one small edit at a time, and counts the edits that `npm test` notices.
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { globSync } from "tinyglobby";
@@ -20,6 +20,19 @@ type Report = { readonly files: Readonly<Record<string, { readonly mutants: read
 
 function listFiles(patterns: readonly string[]): readonly string[] {
   return globSync(patterns, { cwd: ROOT, ignore: ["**/*.test.ts"] }).toSorted();
+}
+
+/** Returns its program. It gets no Vitest of its own, so that it finds the repository's. */
+function installStryker(): string {
+  const cwd = join(ROOT, "prove/mutations");
+  const program = join(cwd, "node_modules/.bin/stryker");
+  if (!existsSync(program))
+    execFileSync(
+      "npm",
+      ["ci", "--legacy-peer-deps", "--ignore-scripts", "--no-audit", "--no-fund"],
+      { cwd, stdio: "inherit" },
+    );
+  return program;
 }
 
 function runStryker(files: readonly string[], { seed, count }: Trial): Report {
@@ -48,7 +61,7 @@ function runStryker(files: readonly string[], { seed, count }: Trial): Report {
     jsonReporter: { fileName: reportFile },
   };
   writeFileSync(configFile, JSON.stringify(config));
-  execFileSync(join(ROOT, "node_modules/.bin/stryker"), ["run", configFile], {
+  execFileSync(installStryker(), ["run", configFile], {
     cwd: ROOT,
     stdio: "inherit",
   });

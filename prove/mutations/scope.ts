@@ -1,11 +1,12 @@
 /** The files that hold the safety rules, by area. */
 export const SCOPE: Readonly<Record<string, readonly string[]>> = {
   verdicts: [
-    "src/measure/fold/{fold,outcome,not-shown,lapsed-timer,findings,left-broken}.ts",
+    "src/measure/fold/{fold,outcome,limitations,lapsed-timer,findings,left-broken}.ts",
     "src/measure/{checkers,credit,harms}/*.ts",
     "src/measure/{objectives,requests,rpo,loss,restored-age,ledgers,healing}.ts",
     "src/core/outcome.ts",
-    "src/core/backup/{verdict,age,contents}.ts",
+    "src/core/backup/age.ts",
+    "src/features/backups/core/{verdict,contents}.ts",
   ],
   guards: [
     "src/runner/guards/*.ts",
@@ -24,7 +25,7 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
     "src/features/sites/measure/*.ts",
   ],
   runbook: [
-    "src/features/runbooks/runner/{follow,hand-over,health}.ts",
+    "src/features/runbooks/runner/{follow,runbook-step,health}.ts",
     "src/features/runbooks/measure/{facts,fold}.ts",
   ],
   seal: ["src/features/rebuild/new-nodes/seal.ts"],
