@@ -3,6 +3,9 @@
  * the file. Each seam gives the type of its items and that type's file, or null to infer it.
  */
 export const SEAMS: Readonly<Record<string, readonly [type: string, file: string] | null>> = {
+  // Between features that would otherwise import each other.
+  "restore-histories": null,
+
   // Playbooks and targets.
   drills: ["Drill", "core/drill.ts"],
   assertions: ["Assertion", "core/assertion.ts"],

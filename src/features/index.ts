@@ -5,7 +5,7 @@
 export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   alarms: [],
   applications: [],
-  audit: ["backups", "exercises", "runbooks"],
+  audit: ["backups", "exercises", "readiness", "runbooks"],
   backups: ["buckets", "databases"],
   buckets: [],
   databases: [],
@@ -18,5 +18,5 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   readiness: ["backups", "buckets", "predictions", "runbooks"],
   rebuild: ["backups"],
   runbooks: ["backups"],
-  sites: ["databases"],
+  sites: ["backups", "databases"],
 };

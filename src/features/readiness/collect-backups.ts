@@ -3,9 +3,10 @@
 import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { say } from "../../text/say.ts";
+import type { Read } from "../predictions/read/missing.ts";
 import { readList } from "../predictions/read/read-list.ts";
 import { etcdOwner, type Surroundings } from "./etcd-owner.ts";
-import type { BackupSummary, Datastore, Read } from "./seen.ts";
+import type { BackupSummary, Datastore } from "./seen.ts";
 
 interface Cluster extends Surroundings {
   readonly datastore: Datastore;

@@ -10,8 +10,9 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { monoMs } from "../../util/clock.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
+import type { Read } from "../predictions/read/missing.ts";
 import { attempt, missing, readOne } from "../predictions/read/read-list.ts";
-import type { CertificateOnNode, Etcd, KubeletSettings, Planes, PodSummary, Read } from "./seen.ts";
+import type { CertificateOnNode, Etcd, KubeletSettings, Planes, PodSummary } from "./seen.ts";
 
 const ZONE = "topology.kubernetes.io/zone";
 /** Kubelets of a role share their configuration, so a sample is enough. */

@@ -5,8 +5,9 @@ import type { KubeClient } from "../../core/kube/client.ts";
 import type { Node } from "../../core/kube/objects.ts";
 import { metricValue, parseMetrics } from "../../util/metrics/text.ts";
 import { parseQuantity } from "../../util/parse-quantity.ts";
+import type { Read } from "../predictions/read/missing.ts";
 import { attempt, missing, readList } from "../predictions/read/read-list.ts";
-import type { NodeMemory, Read } from "./seen.ts";
+import type { NodeMemory } from "./seen.ts";
 
 const WORKING_SET = "node_memory_working_set_bytes";
 

@@ -15,9 +15,9 @@ import {
   parseMetrics,
   type Scrape,
 } from "../../util/metrics/text.ts";
+import type { Read } from "../predictions/read/missing.ts";
 import { missing } from "../predictions/read/read-list.ts";
 import type { Component } from "./scrape-pair.ts";
-import type { Read } from "./seen.ts";
 
 /** The metrics that rules use. The rest is skipped, since an API server's page can be 10 MB. */
 const WANTED: ReadonlySet<string> = new Set(

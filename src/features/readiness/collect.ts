@@ -7,6 +7,7 @@ import type { Circumstances } from "../../core/target/precautions.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { messageText } from "../../text/say.ts";
+import type { Read } from "../predictions/read/missing.ts";
 import { attempt, missing, readList, readOne } from "../predictions/read/read-list.ts";
 import { backupsInCluster } from "./collect-backups.ts";
 import { detectConventions, detectDatastore, isEtcdExternal } from "./collect-distribution.ts";
@@ -28,7 +29,7 @@ import {
   keepWebhooks,
   keepWorkload,
 } from "./keep.ts";
-import type { BackupSummary, ClusterSnapshot, Read, RestoreResult } from "./seen.ts";
+import type { BackupSummary, ClusterSnapshot, RestoreResult } from "./seen.ts";
 import { type KitCheck } from "./seen.ts";
 
 /** Data that only the caller has, from files on this machine. */

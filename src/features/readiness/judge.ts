@@ -3,6 +3,7 @@
 import { OTHER_SERVER } from "../../core/kube/balanced-metrics.ts";
 import { distinctTexts } from "../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
+import type { Read } from "../predictions/read/missing.ts";
 import {
   type Acceptance,
   type ReadinessFinding,
@@ -10,7 +11,7 @@ import {
   SEVERITIES,
 } from "./core/records.ts";
 import type { Rule, RuleFinding, Unchecked } from "./rule.ts";
-import type { ClusterFacts, Item, Read } from "./seen.ts";
+import type { ClusterFacts, Item } from "./seen.ts";
 
 const MISSING_TEXT = {
   noKube: () => say`this target has no Kubernetes`,

@@ -17,6 +17,7 @@ import type { ClockOffset, Healer } from "../../core/target/precautions.ts";
 import type { NodeCertificate } from "../../core/target/target.ts";
 import type { MemberView, StrayMember } from "../../core/target/view.ts";
 import type { Text } from "../../text/say.ts";
+import type { Read } from "../predictions/read/missing.ts";
 import type { Component } from "./scrape-pair.ts";
 import type { StandbyFacts } from "./standby/facts.ts";
 
@@ -197,26 +198,6 @@ export interface ClusterFacts extends StandbyFacts {
   readonly kubeletCounts: Component;
 }
 export type Item = keyof ClusterFacts;
-
-/** The reason an item is missing. */
-export interface Missing {
-  readonly kind:
-    | "noKube"
-    | "noNodes"
-    | "oneMachine"
-    | "noEtcd"
-    | "noEtcdAccess"
-    | "forbidden"
-    | "failed"
-    | "otherServer"
-    | "notServed"
-    | "disposable"
-    | "notSampled";
-  /** A resource name or an error message. */
-  readonly detail: string;
-}
-
-export type Read<T> = { readonly value: T } | { readonly missing: Missing };
 
 export type ClusterSnapshot = {
   readonly [K in Exclude<Item, keyof StandbyFacts>]: Read<ClusterFacts[K]>;

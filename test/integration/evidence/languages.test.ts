@@ -23,6 +23,7 @@ import { plainProgress } from "../../../src/report/progress/plain.ts";
 import { renderSummary } from "../../../src/report/run/document.ts";
 import { CHINESE } from "../../../src/text/languages.ts";
 import { ENGLISH, messageText } from "../../../src/text/say.ts";
+import { layerOf } from "../../support/layer-of.ts";
 import { printedRun } from "../../support/printed-run.ts";
 import { sampleRuns, signedRun } from "../../support/signed-run.ts";
 import { crashRun, down, NOT_SAMPLED, SENTINEL_OK } from "../../support/synthetic-run.ts";
@@ -294,17 +295,15 @@ test("the Chinese index is written beside the English one", async () => {
 
 test("observations and leftovers are recorded as translatable messages", () => {
   const source = fileURLToPath(new URL("../../../src/", import.meta.url));
-  const files = ["assertions", "drills", "runner", "targets"].flatMap((folder) =>
-    readdirSync(join(source, folder), { recursive: true, encoding: "utf8" }).map((name) =>
-      join(folder, name),
-    ),
+  const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((name) =>
+    /^(assertions|drills|runner|targets)/.test(layerOf(name)),
   );
   const sentences = files
     .filter(
       (name) =>
         name.endsWith(".ts") &&
         !name.endsWith(".test.ts") &&
-        (!name.startsWith("targets") || name.includes("residue")),
+        (!layerOf(name).startsWith("targets") || name.includes("residue")),
     )
     .flatMap(
       (name) =>

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { drilledPart, type Op, opFacts, opSchema } from "../../../src/core/operations/index.ts";
+import { layerOf } from "../../support/layer-of.ts";
 
 const names = opSchema.options.map(({ shape }) => shape.op.value);
 
@@ -69,7 +70,8 @@ test("only drills and the code that defines or performs an operation name it, in
   const files = readdirSync(src, { recursive: true, encoding: "utf8" }).filter(
     (file) =>
       /(?<!\.test)\.ts$/.test(file) &&
-      !/^(core\/operations|operations|backups|rebuild|nodes|targets|drills)\//.test(file),
+      !file.startsWith("core/operations/") &&
+      !/^(operations|backups|rebuild|nodes|targets|drills|adds)\b/.test(layerOf(file)),
   );
   const banned = new Set(
     names.flatMap((name) => [name, name.replace(/\..*/, "."), name.replace(/.*\./, ".")]),

@@ -4,7 +4,7 @@ import { errorLine, FiredrillError } from "../../../core/errors.ts";
 import type { AnyObject, RawKube } from "../../../core/kube/api-signs.ts";
 import { DeadlineError } from "../../../util/clock.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
-import type { Missing, Read } from "../../readiness/seen.ts";
+import type { Missing, Read } from "./missing.ts";
 
 const PAGE = 500;
 /** Allows for a page of large pods over a slow link. */

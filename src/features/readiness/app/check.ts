@@ -1,6 +1,7 @@
 // Reads a cluster once and evaluates the readiness rules against it.
 
 import type { Io } from "../../../app/io.ts";
+import { currentContext } from "../../../app/target/current-context.ts";
 import { openTarget } from "../../../app/target/open-target.ts";
 import { namedTarget, resolveTarget, type TargetChoice } from "../../../app/target/use-target.ts";
 import { createError } from "../../../core/errors.ts";
@@ -21,13 +22,7 @@ import { type JudgeInput, judge } from "../judge.ts";
 import { rules } from "../rules/index.ts";
 import { collectBoth } from "../standby/collect.ts";
 import { standbyRules } from "../standby/rules.ts";
-import {
-  currentContext,
-  findBackups,
-  findRestores,
-  readBaseline,
-  resolveBackupsPath,
-} from "./inputs.ts";
+import { findBackups, findRestores, readBaseline, resolveBackupsPath } from "./inputs.ts";
 
 /** Without a target or a context, the cluster that kubectl would use is checked. */
 export interface CheckOptions extends TargetChoice {

@@ -5,8 +5,8 @@ import type { KubeClient } from "../../../core/kube/client.ts";
 import { runInPod } from "../../../core/kube/pod-output.ts";
 import { podReferences } from "../../../core/kube/pod-references.ts";
 import { parseQuantity } from "../../../util/parse-quantity.ts";
+import type { Read } from "../../predictions/read/missing.ts";
 import { readList } from "../../predictions/read/read-list.ts";
-import type { Read } from "../seen.ts";
 import type {
   Amounts,
   Both,

@@ -1,6 +1,7 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Io } from "../../../../app/io.ts";
+import { currentContext } from "../../../../app/target/current-context.ts";
 import { openTarget } from "../../../../app/target/open-target.ts";
 import {
   namedTarget,
@@ -12,7 +13,6 @@ import { packPrivately } from "../../../../system/tar.ts";
 import { targetText } from "../../../../targets/index.ts";
 import { say } from "../../../../text/say.ts";
 import { wallNow } from "../../../../util/clock.ts";
-import { currentContext } from "../../../readiness/app/inputs.ts";
 import { collectKit, type KitList, listKit } from "../../collect-kit.ts";
 
 export interface KitResult extends KitList {
