@@ -7,11 +7,6 @@ import { refuseCrlf } from "../core/line-ends.ts";
 import { writtenRunbook } from "../core/operations/results.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
-import {
-  digestsText,
-  parseDigests,
-  readRedactedJournal,
-} from "../features/audit/evidence/redact/read.ts";
 import { renderOscal } from "../features/audit/report/controls/oscal.ts";
 import { RUNBOOK_FILE } from "../features/backups/report/rebuild.ts";
 import { readJournal } from "../journal/journal.ts";
@@ -26,6 +21,7 @@ import { LANGS } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
 import { ENGLISH, type Language, type Message, say, type Text } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
+import { digestsText, parseDigests, readRedactedJournal } from "./redacted-journal.ts";
 
 /** Other users may read reports. */
 const REPORT_MODE = 0o644;

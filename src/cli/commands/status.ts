@@ -15,10 +15,14 @@ import {
   type OpenRunbook,
 } from "../../features/runbooks/app/participate.ts";
 import type { Doubt, WeakSpot } from "../../features/runbooks/core/records/runbook.ts";
+import {
+  answerCommand,
+  assessCommand,
+  describeNet,
+} from "../../features/runbooks/report/progress/stage.ts";
 import { doubtQuestion, stageLabel } from "../../features/runbooks/report/progress.ts";
 import { readSwitch } from "../../features/sites/app/read-switch.ts";
 import { plainText } from "../../report/html/escape.ts";
-import { answerCommand, assessCommand, describeNet } from "../../report/progress/stage.ts";
 import {
   type LeftDown,
   leftDownFile,

@@ -5,7 +5,6 @@ import type { Io } from "../../../app/io.ts";
 import { createError } from "../../../core/errors.ts";
 import type { RunEvent } from "../../../core/records/event.ts";
 import { readJournal } from "../../../journal/journal.ts";
-import { answerCommand, netTime } from "../../../report/progress/stage.ts";
 import { type ActiveRun, isRunnerAlive, listActive, shownId } from "../../../runner/state.ts";
 import { say } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
@@ -15,6 +14,7 @@ import type { Amendment, Doubt, Remark, Stage, StageAnswer } from "../core/recor
 import { isAmendment } from "../measure/answers.ts";
 import { findOpenDoubt } from "../measure/credit.ts";
 import { collectRunbooks } from "../measure/facts.ts";
+import { answerCommand, netTime } from "../report/progress/stage.ts";
 import { isAssessment, type Reply, toAmendment } from "../runner/amend.ts";
 import { openInbox } from "../runner/inbox.ts";
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { fence, runbookFrom } from "../../../../test/support/runbook-text.ts";
-import { type HandOver, stageLines } from "../../../report/progress/stage.ts";
 import { printLines } from "../../../text/layout.ts";
 import { ENGLISH, messageText } from "../../../text/say.ts";
 import { drawContent } from "./html.ts";
+import { type HandOver, stageLines } from "./progress/stage.ts";
 
 function terminal(text: string, stage = 1): string {
   const runbook = runbookFrom(text);

@@ -1,8 +1,12 @@
 import { describe, expect, test } from "vitest";
+import {
+  digestsText,
+  parseDigests,
+  readRedactedJournal,
+} from "../../../../evidence/redacted-journal.ts";
 import { messageText } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { redactLines } from "./lines.ts";
-import { digestsText, parseDigests, readRedactedJournal } from "./read.ts";
 import { REDACT_FIELDS, type RedactField, type RedactRules, redactText } from "./rules.ts";
 import { makeTokens } from "./tokens.ts";
 

@@ -3,6 +3,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { judgeKey, type KnownKey } from "../../../../evidence/known-keys.ts";
+import {
+  parseDigests,
+  type RedactedJournal,
+  readRedactedJournal,
+} from "../../../../evidence/redacted-journal.ts";
 import { DIGESTS_FILE, derivedFiles, REDACTION_FILE } from "../../../../evidence/reports.ts";
 import { parseSums } from "../../../../evidence/sums.ts";
 import type { Check, CheckResults } from "../../../../evidence/verify/check.ts";
@@ -16,7 +21,6 @@ import { LIMITS, type VerifyResult } from "../../../../evidence/verify/verify.ts
 import { counted, type Message, say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { version } from "../../../../util/version.ts";
-import { parseDigests, type RedactedJournal, readRedactedJournal } from "./read.ts";
 import { ORIGINAL_SIGNATURE, ORIGINAL_SUMS } from "./run.ts";
 
 export interface RedactedOptions {

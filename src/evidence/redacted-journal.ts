@@ -1,11 +1,11 @@
 // Reads a redacted journal and checks each line against the original line digests, which the run's
 // signed SHA256SUMS covers.
-import type { RunEvent } from "../../../../core/records/event.ts";
-import { isMarked, readRedactionMark } from "../../../../core/records/redaction-mark.ts";
-import { CHAIN_START } from "../../../../journal/journal.ts";
-import { counted, type Message, say } from "../../../../text/say.ts";
-import { sha256 } from "../../../../util/digest.ts";
-import { isObject, parseJson } from "../../../../util/json.ts";
+import type { RunEvent } from "../core/records/event.ts";
+import { isMarked, readRedactionMark } from "../core/records/redaction-mark.ts";
+import { CHAIN_START } from "../journal/journal.ts";
+import { counted, type Message, say } from "../text/say.ts";
+import { sha256 } from "../util/digest.ts";
+import { isObject, parseJson } from "../util/json.ts";
 
 export interface RedactedJournal {
   readonly events: readonly RunEvent[];

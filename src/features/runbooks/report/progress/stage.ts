@@ -1,19 +1,14 @@
 // The open stage of a runbook, in full.
 
-import type { EventOf, RunEvent } from "../../core/records/event.ts";
-import type { Doubt, Stage } from "../../features/runbooks/core/records/runbook.ts";
-import type { RunbookFacts } from "../../features/runbooks/measure/facts.ts";
-import { doubtQuestion } from "../../features/runbooks/report/progress.ts";
-import {
-  describeMachines,
-  selectPreface,
-  selectSetup,
-  selectStep,
-} from "../../features/runbooks/report/select.ts";
-import { codeText, contentLines, titleText } from "../../features/runbooks/report/text.ts";
-import { say, type Text } from "../../text/say.ts";
-import { formatDuration } from "../../util/duration.ts";
-import { oneLine } from "../html/escape.ts";
+import type { EventOf, RunEvent } from "../../../../core/records/event.ts";
+import { oneLine } from "../../../../report/html/escape.ts";
+import { say, type Text } from "../../../../text/say.ts";
+import { formatDuration } from "../../../../util/duration.ts";
+import type { Doubt, Stage } from "../../core/records/runbook.ts";
+import type { RunbookFacts } from "../../measure/facts.ts";
+import { doubtQuestion } from "../progress.ts";
+import { describeMachines, selectPreface, selectSetup, selectStep } from "../select.ts";
+import { codeText, contentLines, titleText } from "../text.ts";
 
 export type HandOver = Extract<RunEvent, { type: "runbook.started" }>;
 
