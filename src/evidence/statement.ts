@@ -3,7 +3,6 @@
 // compares a file's digest with the subjects.
 
 import type { RunRecord } from "../core/records/record.ts";
-import type { FoldedExercise } from "../features/exercises/core/records/exercise-record.ts";
 
 /** in-toto Statement v1 and the test-result predicate v0.1, as of in-toto/attestation 051624c. */
 export const STATEMENT_TYPE = "https://in-toto.io/Statement/v1";
@@ -77,32 +76,9 @@ export function runStatement(
   };
 }
 
-/** Builds an exercise's statement, with its drills as the tests. */
-export function exerciseStatement(
-  record: FoldedExercise,
+export function statementHeader(
   digests: ReadonlyMap<string, string>,
-  keyId: string,
-): Statement {
-  const listDrills = (isWanted: (status: string) => boolean): readonly string[] =>
-    record.drills
-      .filter(({ status }) => isWanted(status))
-      .map(({ drill, playbook, status }) => `${drill}. ${playbook}: ${status}`);
-  return {
-    ...statementHeader(digests),
-    predicate: {
-      result: attestedResult(record),
-      configuration: [
-        { name: "plan", digest: { sha256: record.planDigest } },
-        { name: "signing-key", digest: { sha256: keyId } },
-      ],
-      passedTests: listDrills((status) => status === "passed"),
-      warnedTests: listDrills((status) => status === "skipped"),
-      failedTests: listDrills((status) => status !== "passed" && status !== "skipped"),
-    },
-  };
-}
-
-function statementHeader(digests: ReadonlyMap<string, string>): Omit<Statement, "predicate"> {
+): Omit<Statement, "predicate"> {
   return {
     _type: STATEMENT_TYPE,
     subject: [...digests].map(([name, sha256]) => ({ name, digest: { sha256 } })),

@@ -78,3 +78,10 @@ export function upperFirst(words: string): string {
 export function lookUpWord(table: Readonly<Record<string, Text>>, word: string): Text {
   return (Object.hasOwn(table, word) ? table[word] : undefined) ?? word;
 }
+
+export function joinDetails(parts: readonly (Text | undefined | false)[]): Text {
+  return joinWith(
+    parts.flatMap((part) => part || []),
+    " · ",
+  );
+}

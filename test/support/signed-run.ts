@@ -18,7 +18,7 @@ import { type KnownKey, singleKey } from "../../src/evidence/known-keys.ts";
 import { writeReports } from "../../src/evidence/reports.ts";
 import { sealRun } from "../../src/evidence/seal.ts";
 import { verifyFolder } from "../../src/evidence/verify/folder.ts";
-import type { VerifyResult } from "../../src/evidence/verify/verify.ts";
+import type { VerifyResult } from "../../src/evidence/verify/result.ts";
 import { messageJson } from "../../src/text/say.ts";
 
 const samples = fileURLToPath(new URL("../fixtures/runs/", import.meta.url));

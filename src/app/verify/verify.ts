@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { readSignatures } from "../../evidence/approval/signed-then.ts";
 import type { KnownKey } from "../../evidence/known-keys.ts";
 import { verifyFolder } from "../../evidence/verify/folder.ts";
-import type { VerifyResult } from "../../evidence/verify/verify.ts";
+import type { VerifyResult } from "../../evidence/verify/result.ts";
 import { exerciseRunFolders, verifyExercise } from "../../features/exercises/evidence/verify.ts";
 import { isExercise } from "../../features/exercises/journal/exercise-journal.ts";
 import type { Io } from "../io.ts";

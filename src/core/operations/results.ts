@@ -36,6 +36,9 @@ export function rehearsalEvidence(op: Op, evidence: Act["evidence"]): BackupEvid
     : null;
 }
 
+/** Holds `writtenRunbook` in a run's folder. */
+export const RUNBOOK_FILE = "rebuild.md";
+
 /** The runbook that a rebuild wrote; null if there was none, or if a command of it failed. */
 export function writtenRunbook(acts: readonly Pick<Act, "op" | "evidence">[]): string | null {
   const written = ownField(

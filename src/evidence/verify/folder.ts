@@ -15,7 +15,8 @@ import { classifyFiles, digestFile, parseSums, SUMS_FILE } from "../sums.ts";
 import type { ApprovalRequest } from "./approval.ts";
 import type { Check } from "./check.ts";
 import type { LedgerView } from "./ledger.ts";
-import { type VerifyResult, verifyRun } from "./verify.ts";
+import type { VerifyResult } from "./result.ts";
+import { verifyRun } from "./verify.ts";
 
 export interface VerifyRequest {
   readonly keys: readonly KnownKey[];

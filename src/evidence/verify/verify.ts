@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { errorLine } from "../../core/errors.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { verifyReview } from "../../features/exercises/evidence/review/verify.ts";
-import { counted, type Message, say, type Text } from "../../text/say.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import type { KnownKey } from "../known-keys.ts";
 import { attestedResult, runStatement } from "../statement.ts";
 import { type ApprovalRequest, checkApproval } from "./approval.ts";
@@ -13,6 +13,7 @@ import type { Check, CheckResults } from "./check.ts";
 import { checkFiles, checkRebuilt } from "./files.ts";
 import { checkJournal, type JournalCheck } from "./journal-check.ts";
 import { checkLedger, type LedgerView } from "./ledger.ts";
+import { LIMITS, type VerifyResult } from "./result.ts";
 import { checkSignatures } from "./signatures.ts";
 
 export interface VerifyOptions {
@@ -26,25 +27,6 @@ export interface VerifyOptions {
   /** Version of the program that rebuilds the files. */
   readonly version: string;
 }
-
-export interface VerifyResult {
-  /** The run's ID; null if the journal doesn't have one. */
-  readonly run: string | null;
-  readonly ok: boolean;
-  /** Converted line endings prevented verification; `ok` is false. */
-  readonly unreadable?: true;
-  readonly checks: readonly Check[];
-  /** Detail of the first failed check. */
-  readonly firstProblem: Text | null;
-  /** Never empty. */
-  readonly notChecked: readonly Text[];
-}
-
-/** Facts that no signed file can prove. */
-export const LIMITS: readonly Message[] = [
-  say`the ledger's timestamps (they come from the runner's own clock)`,
-  say`who ran the drill (anyone who has the signing key can create and sign a run's records)`,
-];
 
 /** Checks a run's folder. Throws only when the folder itself cannot be read. */
 export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {

@@ -15,8 +15,8 @@ import {
 import { restoredPart } from "../../features/backups/report/sections/restored.ts";
 import { markedPart } from "../../features/predictions/report/marked.ts";
 import { RUNBOOK_STYLE, runbookParts } from "../../features/runbooks/report/sections.ts";
-import { joinDetails } from "../../features/runbooks/report/stage-rows.ts";
 import { sitesSection } from "../../features/sites/report/sections.ts";
+import { joinDetails } from "../../text/layout.ts";
 import { ENGLISH, type Language, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { shorten } from "../columns.ts";

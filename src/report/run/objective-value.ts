@@ -1,12 +1,14 @@
 // Formats an objective's measured value in its unit.
 
-import type { ObjectiveSummary } from "../../features/audit/report/history/summary.ts";
+import type { ObjectiveSpec } from "../../core/objective.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { formatShare, NO_VALUE } from "../format.ts";
 
+type ObjectiveKind = ObjectiveSpec["promise"]["kind"];
+
 /** "1.24 s", "14 writes", "98.1 %". */
-export function valueText(kind: ObjectiveSummary["kind"], value: number | null): Text {
+export function valueText(kind: ObjectiveKind, value: number | null): Text {
   if (value === null) return NO_VALUE;
   switch (kind) {
     case "rto":
@@ -28,6 +30,6 @@ export function valueText(kind: ObjectiveSummary["kind"], value: number | null):
  * Distance from the ideal value, so that lower is better for every kind of objective. For
  * availability it is the missing share.
  */
-export function badness(kind: ObjectiveSummary["kind"], value: number): number {
+export function badness(kind: ObjectiveKind, value: number): number {
   return kind === "availability" ? 1 - value : value;
 }

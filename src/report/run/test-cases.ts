@@ -8,7 +8,8 @@ import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import type { WorkloadResult } from "../../features/applications/core/records.ts";
 import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
 import { describeRunbook } from "../../features/runbooks/measure/words.ts";
-import { joinDetails, stageRows } from "../../features/runbooks/report/stage-rows.ts";
+import { stageRows } from "../../features/runbooks/report/stage-rows.ts";
+import { joinDetails } from "../../text/layout.ts";
 import { messageText } from "../../text/say.ts";
 import { oneLine } from "../html/escape.ts";
 

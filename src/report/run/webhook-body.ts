@@ -2,8 +2,7 @@
 // creates no links.
 
 import type { Notice, WebhookFormat } from "../../core/records/notice.ts";
-import { joinDetails } from "../../features/runbooks/report/stage-rows.ts";
-import { concat, joinWith } from "../../text/layout.ts";
+import { concat, joinDetails, joinWith } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import type { Block } from "../document/model.ts";

@@ -3,7 +3,7 @@ import { basename, relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { resolveReportsDir } from "../../../app/run/resolve-reports-dir.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import type { VerifyResult } from "../../../evidence/verify/verify.ts";
+import type { VerifyResult } from "../../../evidence/verify/result.ts";
 import { displayWidth, padColumns } from "../../../report/columns.ts";
 import { concat, printLines } from "../../../text/layout.ts";
 import { type Language, messageJson, messageText, say, type Text } from "../../../text/say.ts";

@@ -1,6 +1,6 @@
 // A rebuild's levels, workloads and time, in words that all formats share.
 
-import { writtenRunbook } from "../../../core/operations/results.ts";
+import { RUNBOOK_FILE, writtenRunbook } from "../../../core/operations/results.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { reword, sentence, upperFirst } from "../../../text/layout.ts";
@@ -10,7 +10,6 @@ import { findingText } from "../core/inspection.ts";
 import { LEVEL_TEXT, type Reading, type Rebuild, requiredLevels } from "../core/rebuild.ts";
 import { ANSWER_TEXT, ANSWER_VERDICT } from "../measure/backup-drafts.ts";
 
-export const RUNBOOK_FILE = "rebuild.md";
 export const LEVEL_COLUMNS: readonly Text[] = [say`Level`, say`Reached`, say`Evidence`];
 export const WORKLOAD_COLUMNS: readonly Text[] = [say`Workload`, say`Result`, say`Cause`];
 

@@ -7,7 +7,6 @@ import type { RunRecord } from "../../../core/records/record.ts";
 import type { Signer } from "../../../evidence/keys.ts";
 import { reportPage, writeTranslated } from "../../../evidence/reports.ts";
 import { sealFiles } from "../../../evidence/seal.ts";
-import { exerciseStatement } from "../../../evidence/statement.ts";
 import {
   BUNDLE_FILE,
   digestFile,
@@ -31,6 +30,7 @@ import { exerciseHtml, exerciseMarkdown } from "../report/document.ts";
 import { exerciseJunit } from "../report/junit.ts";
 import type { ShownExercise } from "../report/summary.ts";
 import { readReview } from "./review/file.ts";
+import { exerciseStatement } from "./statement.ts";
 
 const EXERCISE_RECORD = "exercise.json";
 

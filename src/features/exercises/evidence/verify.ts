@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { errorSummary } from "../../../core/errors.ts";
 import type { KnownKey } from "../../../evidence/known-keys.ts";
-import { attestedResult, exerciseStatement } from "../../../evidence/statement.ts";
+import { attestedResult } from "../../../evidence/statement.ts";
 import type { Check, CheckResults } from "../../../evidence/verify/check.ts";
 import { checkFiles, checkRebuilt } from "../../../evidence/verify/files.ts";
 import { withLineEnds } from "../../../evidence/verify/folder.ts";
+import { LIMITS, type VerifyResult } from "../../../evidence/verify/result.ts";
 import { checkSignatures } from "../../../evidence/verify/signatures.ts";
-import { LIMITS, type VerifyResult } from "../../../evidence/verify/verify.ts";
 import { exerciseDigest } from "../../../runner/plan/rule.ts";
 import { distinctTexts } from "../../../text/lists.ts";
 import { counted, ENGLISH, say, type Text } from "../../../text/say.ts";
@@ -19,6 +19,7 @@ import type { Runs } from "../measure/fold.ts";
 import { computeDigests } from "../runner/compute-digests.ts";
 import { exerciseFiles, exerciseReader, siblingRunDir } from "./files.ts";
 import { NOT_REVIEWED, verifyReview } from "./review/verify.ts";
+import { exerciseStatement } from "./statement.ts";
 
 /** The folders of an exercise's runs; empty if its journal is damaged. */
 export function exerciseRunFolders(dir: string): readonly string[] {

@@ -33,17 +33,12 @@ import { runSpan } from "../../../report/run/phases.ts";
 import { drawnRows } from "../../../report/svg/rows.ts";
 import { timeline } from "../../../report/svg/timeline.ts";
 import { SEVERITY_TEXT } from "../../../report/terms.ts";
-import { concat, joinWith, reword, sentence } from "../../../text/layout.ts";
+import { concat, joinDetails, joinWith, reword, sentence } from "../../../text/layout.ts";
 import { joinTexts } from "../../../text/lists.ts";
 import { counted, messageText, say, type Text } from "../../../text/say.ts";
 import { splitLead } from "../../../text/sentences.ts";
 import { shellWords } from "../../../util/shell-words.ts";
-import {
-  DIFF_COLUMNS,
-  diffRows,
-  diffTitle,
-  joinDetails,
-} from "../../runbooks/report/stage-rows.ts";
+import { DIFF_COLUMNS, diffRows, diffTitle } from "../../runbooks/report/stage-rows.ts";
 import type { DrillRecord, FoldedExercise } from "../core/records/exercise-record.ts";
 import {
   CHECK_COLUMNS,

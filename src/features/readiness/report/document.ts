@@ -24,13 +24,12 @@ import { documentText, type TextOptions } from "../../../report/document/text.ts
 import { formatInstant } from "../../../report/format.ts";
 import { layOutOpening, type Opening, OUTCOME_TONE } from "../../../report/opening/opening.ts";
 import { ENVIRONMENT_TEXT, SEVERITY_TEXT } from "../../../report/terms.ts";
-import { joinWith } from "../../../text/layout.ts";
+import { joinDetails, joinWith } from "../../../text/layout.ts";
 import { listNames } from "../../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { PREDICTION_STYLE, predictionSections } from "../../predictions/report/sections.ts";
 import { describeMethod } from "../../predictions/report/text.ts";
-import { joinDetails } from "../../runbooks/report/stage-rows.ts";
 import { type ReadinessFinding, type ReadinessReport, type Severity } from "../core/records.ts";
 import {
   checkedTarget,

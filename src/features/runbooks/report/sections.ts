@@ -19,6 +19,7 @@ import { type Markup, markup } from "../../../report/html/markup.ts";
 import { faultBands } from "../../../report/run/phases.ts";
 import { drawnRows } from "../../../report/svg/rows.ts";
 import { type Bar, timeline } from "../../../report/svg/timeline.ts";
+import { joinDetails } from "../../../text/layout.ts";
 import { listNames } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
@@ -28,7 +29,6 @@ import { describeReturn, describeRunbook } from "../measure/words.ts";
 import { CONTENT_STYLE, drawContent, drawPreface, drawWholeFile } from "./html.ts";
 import { selectStep } from "./select.ts";
 import {
-  joinDetails,
   proposalLines,
   remarkLines,
   STAGE_COLUMNS,

@@ -3,7 +3,7 @@
 import type { RunRecord } from "../../../core/records/record.ts";
 import { formatMoment, NO_VALUE } from "../../../report/format.ts";
 import { SEVERITY_TEXT } from "../../../report/terms.ts";
-import { concat, joinWith } from "../../../text/layout.ts";
+import { concat, joinDetails } from "../../../text/layout.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { proposeRunbookFixes } from "../../exercises/measure/runbook-fixes.ts";
@@ -46,13 +46,6 @@ function stageLabel({ stage, title }: StageTime): Text {
   return typeof stage === "number"
     ? concat`${String(stage)}. ${titleText(title)}`
     : STAGE_TEXT[stage];
-}
-
-export function joinDetails(parts: readonly (Text | undefined | false)[]): Text {
-  return joinWith(
-    parts.flatMap((part) => part || []),
-    " · ",
-  );
 }
 
 export function timeFacts(runbook: RunbookResult): readonly Fact[] {

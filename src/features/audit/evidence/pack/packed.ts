@@ -1,7 +1,7 @@
 // The contents of an evidence pack.
 
 import type { RunRecord } from "../../../../core/records/record.ts";
-import type { VerifyResult } from "../../../../evidence/verify/verify.ts";
+import type { VerifyResult } from "../../../../evidence/verify/result.ts";
 import type { Text } from "../../../../text/say.ts";
 import type { SelectedRun } from "./select.ts";
 

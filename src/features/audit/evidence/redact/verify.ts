@@ -17,7 +17,7 @@ import {
   type LedgerView,
   redactionCaveats,
 } from "../../../../evidence/verify/ledger.ts";
-import { LIMITS, type VerifyResult } from "../../../../evidence/verify/verify.ts";
+import { LIMITS, type VerifyResult } from "../../../../evidence/verify/result.ts";
 import { counted, type Message, say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { version } from "../../../../util/version.ts";
