@@ -3,9 +3,8 @@
 
 import { parseArgs } from "node:util";
 import type { Io } from "../app/io.ts";
+import { type BucketUse } from "../core/bucket-use.ts";
 import { createError, FiredrillError } from "../core/errors.ts";
-import type { WriteOptions } from "../features/offsite/app/write-to-bucket.ts";
-import type { PullFilter } from "../features/offsite/pull.ts";
 import { type Message, say } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 
@@ -64,7 +63,6 @@ export type BucketUser = (
   options: ParsedOptions,
   io: Io,
 ) => Promise<BucketUse | null> | BucketUse | null;
-export type BucketUse = { readonly reads: PullFilter } | { readonly writes: WriteOptions };
 
 export interface ParsedOptions {
   readonly positionals: readonly string[];

@@ -14,8 +14,9 @@ import {
 } from "../../src/features/audit/report/controls/clauses/model.ts";
 import { indexModel } from "../../src/features/audit/report/history/model.ts";
 import { renderMetrics } from "../../src/features/audit/report/history/openmetrics.ts";
-import { type Period, parseDays } from "../../src/features/audit/report/history/quarter.ts";
+import { parseDays } from "../../src/features/audit/report/history/quarter.ts";
 import { buildTrend } from "../../src/features/audit/report/history/trend.ts";
+import { type Period } from "../../src/util/period.ts";
 import { addAttempt, ENDINGS, REHEARSALS } from "./attempts.ts";
 import { registry } from "./playbooks.ts";
 

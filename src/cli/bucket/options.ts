@@ -2,8 +2,8 @@
 
 import type { Io } from "../../app/io.ts";
 import { createError } from "../../core/errors.ts";
-import { isBucket, RUN_ADDRESS } from "../../features/offsite/app/address.ts";
 import { say } from "../../text/say.ts";
+import { isBucket, RUN_ADDRESS } from "../../util/files/bucket-address.ts";
 import type { CommandHelp, OptionHelp, ParsedOptions } from "../command.ts";
 
 export function reportsOption(description: string): OptionHelp {

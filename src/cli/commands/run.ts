@@ -9,6 +9,7 @@ import { loadSigner } from "../../app/signing.ts";
 import { DEPLOY_FLAGS, isSetUpError } from "../../core/application/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { historyName } from "../../core/records/subject.ts";
 import { DEPLOY_OPTIONS } from "../../features/applications/cli/deploy-flags.ts";
 import { gateRuns } from "../../features/gate/app/gate-runs.ts";
 import {
@@ -19,7 +20,6 @@ import {
 } from "../../features/gate/cli/gate-flags.ts";
 import { printComparison } from "../../features/gate/cli/print/comparison.ts";
 import type { LivePage } from "../../features/live-page/app/live-page.ts";
-import { historyName } from "../../features/offsite/core/records/bucket-records.ts";
 import { type Language, say } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import { reportsOption } from "../bucket/options.ts";

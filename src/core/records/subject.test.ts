@@ -1,10 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { historyName } from "../../features/offsite/core/records/bucket-records.ts";
 import type { Json } from "../../util/json.ts";
 import { backupSubject } from "../backup/subject.ts";
 import type { Playbook } from "../playbook.ts";
 import type { RunRecord } from "./record.ts";
-import { lastingTarget, runSubject, subjectField } from "./subject.ts";
+import { historyName, lastingTarget, runSubject, subjectField } from "./subject.ts";
 
 type Values = Readonly<Record<string, string | number | boolean>>;
 type Settings = Readonly<Record<string, Json>>;

@@ -186,3 +186,13 @@ function shorten(subject: string): string {
   if (subject.length <= MAX_SUBJECT_LENGTH) return subject;
   return `${subject.slice(0, MAX_SUBJECT_LENGTH - DIGEST_LENGTH - 1).replace(/\p{Cs}$/u, "")}…${sha256(subject).slice(0, DIGEST_LENGTH)}`;
 }
+
+/**
+ * The name that a target's attempts are filed under. Disposable clusters share one name per type.
+ */
+export function historyName(target: string): string {
+  const [type = "", name = ""] = target.split(":");
+  // Up to 0.3, rehearsals on this machine used a disposable local target, so continue that history.
+  if (type === "standalone") return lastingTarget(target) === "" ? "local-targets" : name;
+  return type === "cluster" && name !== "" ? name : `${type || "local"}-targets`;
+}

@@ -3,14 +3,14 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { EXIT } from "../../core/outcome.ts";
 import type { RunEvent } from "../../core/records/event.ts";
-import { lastingTarget } from "../../core/records/subject.ts";
+import { historyName, lastingTarget } from "../../core/records/subject.ts";
 import { SUMS_FILE } from "../../evidence/sums.ts";
 import { type LedgerEntry, readChain } from "../../journal/ledger-chain.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { parseJson } from "../../util/json.ts";
 import { readSummary } from "../audit/evidence/run-summary.ts";
 import { listExercises, readExercise } from "../exercises/journal/exercise-journal.ts";
-import { type Attempt, historyName, subjectFields } from "./core/records/bucket-records.ts";
+import { type Attempt, subjectFields } from "./core/records/bucket-records.ts";
 
 export interface Filing {
   readonly writer: string;

@@ -1,6 +1,7 @@
 // Copies runs from a bucket into a folder that any command can read as a reports folder.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { type PullFilter } from "../../core/bucket-use.ts";
 import { createError } from "../../core/errors.ts";
 import { mergeLedgers } from "../../evidence/ledger/merge.ts";
 import { ledgerFile } from "../../journal/ledger.ts";
@@ -9,20 +10,10 @@ import { sha256 } from "../../util/digest.ts";
 import { makeFolder } from "../../util/files/make-folder.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
 import { isRetirementFile, RETIREMENT_PREFIX } from "../audit/evidence/retirements.ts";
-import { isWithin, type Period } from "../audit/report/history/quarter.ts";
+import { isWithin } from "../audit/report/history/quarter.ts";
 import type { Bucket } from "../buckets/clients/bucket.ts";
 import type { Attempt } from "./core/records/bucket-records.ts";
 import { MAX_CONCURRENT, readAttempts, recordNames } from "./records.ts";
-
-/** Without `clusters`, `runs` and `period`, everything is pulled. */
-export interface PullFilter {
-  readonly clusters?: readonly string[] | undefined;
-  /** Run ids, or their suffixes. */
-  readonly runs?: readonly string[] | undefined;
-  readonly period?: Period | undefined;
-  /** Only the files that an index needs. */
-  readonly summariesOnly?: boolean;
-}
 
 /** ETag and digest of each file when it was copied. */
 export type PulledFiles = ReadonlyMap<string, { readonly etag: string; readonly digest: string }>;

@@ -27,3 +27,12 @@ export function bucketPlace(address: string): BucketPlace | null {
 export function bucketAddress({ scheme, bucket, key }: BucketPlace): string {
   return `${scheme}://${bucket}/${key}`;
 }
+
+export function isBucket(reports: string | undefined): reports is string {
+  return hasBucketScheme(reports ?? "");
+}
+
+/** A run's address as commands print it: the bucket URL, then the run id. */
+export const RUN_ADDRESS: RegExp = new RegExp(
+  String.raw`^((?:${ANY_BUCKET_SCHEME})://.+)/(\d{8}T\d{6}Z-[\w-]+)(/[\w.-]*)?$`,
+);

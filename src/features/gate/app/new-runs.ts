@@ -6,9 +6,9 @@ import { createError } from "../../../core/errors.ts";
 import { sourceField } from "../../../core/records/source.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
+import { isBucket, RUN_ADDRESS } from "../../../util/files/bucket-address.ts";
 import { isFolder } from "../../../util/files/is-folder.ts";
 import { stableStringify } from "../../../util/json.ts";
-import { isBucket, RUN_ADDRESS } from "../../offsite/app/address.ts";
 import type { GateRun } from "../report/gate-run.ts";
 import { openStoredRuns, readAll, type StoredRun } from "./stored-runs.ts";
 

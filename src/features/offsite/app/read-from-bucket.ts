@@ -3,13 +3,14 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import type { Io, Sink } from "../../../app/io.ts";
+import { type PullFilter } from "../../../core/bucket-use.ts";
 import { createError, FiredrillError } from "../../../core/errors.ts";
 import { ledgerFile } from "../../../journal/ledger.ts";
 import { reword } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
 import { type Bucket } from "../../buckets/clients/bucket.ts";
 import { clusterPage } from "../core/records/bucket-records.ts";
-import { type PullFilter, pullReports, pushChanges } from "../pull.ts";
+import { pullReports, pushChanges } from "../pull.ts";
 import { readClusterSchedule } from "../status.ts";
 
 type FolderWork<T> = (io: Io, dir: string) => Promise<T>;

@@ -1,13 +1,15 @@
 // Runs drills that report to a bucket, and uploads leftover reports.
 
 import { emit, type Io } from "../../../app/io.ts";
+import { type WriteOptions } from "../../../core/bucket-use.ts";
 import { createError } from "../../../core/errors.ts";
+import { historyName } from "../../../core/records/subject.ts";
 import { approvalUsedBy, useApproval } from "../../../runner/guards/used-approvals.ts";
 import { messageText, say, type Text } from "../../../text/say.ts";
 import { parseDuration } from "../../../util/duration.ts";
 import { redact } from "../../../util/redact.ts";
 import { type Bucket, openBucket } from "../../buckets/clients/bucket.ts";
-import { type Attempt, historyName } from "../core/records/bucket-records.ts";
+import { type Attempt } from "../core/records/bucket-records.ts";
 import {
   adoptWriter,
   newWriter,
@@ -19,18 +21,6 @@ import {
 import { proveBucket } from "../prove.ts";
 import { readAttempts } from "../records.ts";
 import { type Sender, startSender } from "../sender.ts";
-
-export interface WriteOptions {
-  /** Name under which the attempts are filed. */
-  readonly cluster: string | null;
-  /** Plan digest of an exercise, which resumes where it was started. */
-  readonly exercise?: string | undefined;
-  readonly round?: string;
-  /**
-   * Called at the end if reports are still only in `dir`. The message has the cause and the cure.
-   */
-  readonly onUnsent?: (unsent: { readonly dir: string; readonly message: string }) => void;
-}
 
 const SEND_WITHIN = "30s";
 /** Time limit for uploading earlier commands' reports, which must not delay this command. */

@@ -2,8 +2,8 @@
 
 import type { Io } from "../../../app/io.ts";
 import { type Command, parseOptions } from "../../../cli/command.ts";
+import { RUN_ADDRESS } from "../../../util/files/bucket-address.ts";
 import { openBucket } from "../../buckets/clients/bucket.ts";
-import { RUN_ADDRESS } from "../app/address.ts";
 import { asBucket, readFromBucket } from "../app/read-from-bucket.ts";
 import { writeToBucket } from "../app/write-to-bucket.ts";
 

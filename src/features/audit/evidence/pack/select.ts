@@ -6,10 +6,11 @@ import { say } from "../../../../text/say.ts";
 import { compareText } from "../../../../util/compare.ts";
 import { isFolder } from "../../../../util/files/is-folder.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
+import { type Period } from "../../../../util/period.ts";
 import { exerciseRunFolders } from "../../../exercises/evidence/verify.ts";
 import { EXERCISE_JOURNAL, listExercises } from "../../../exercises/journal/exercise-journal.ts";
 import { quarterName } from "../../report/history/due.ts";
-import { isWithin, type Period } from "../../report/history/quarter.ts";
+import { isWithin } from "../../report/history/quarter.ts";
 
 export interface SelectedRun {
   /** Name of its folder. */

@@ -1,17 +1,7 @@
 // Calendar quarters and other audit periods, in UTC.
 import { type Message, say } from "../../../../text/say.ts";
 import { DAY_MS } from "../../../../util/duration.ts";
-
-export interface Period {
-  /** "2026Q4", or "2026-04-01 – 2027-03-31" with both days inclusive. */
-  readonly name: string;
-  /** The name as used in file names. */
-  readonly fileName: string;
-  /** First moment, ISO. */
-  readonly from: string;
-  /** First moment after it, ISO. */
-  readonly until: string;
-}
+import { type Period } from "../../../../util/period.ts";
 
 /** "2026Q4" or "2026-Q4"; undefined for anything else. */
 export function parseQuarter(text: string): Period | undefined {

@@ -12,7 +12,7 @@ import { LANG_OPTION, languageFor } from "../../../../cli/lang.ts";
 import { expectPositionals } from "../../../../cli/parse-flags.ts";
 import { displayFlags, KEY_OPTION } from "../../../../cli/run-flags.ts";
 import { CONFIG_OPTION, targetChoice } from "../../../../cli/target-flags.ts";
-import { historyName } from "../../../offsite/core/records/bucket-records.ts";
+import { historyName } from "../../../../core/records/subject.ts";
 import { flagName, TEXT_SETTINGS } from "../../app/rehearse/request.ts";
 import { printRehearsal } from "../print/rehearsal.ts";
 

@@ -3,12 +3,7 @@
 import { z } from "zod";
 import type { RunRecord } from "../../../../core/records/record.ts";
 import { sourceShape } from "../../../../core/records/source.ts";
-import {
-  isRehearsal,
-  lastingTarget,
-  runSubject,
-  runTarget,
-} from "../../../../core/records/subject.ts";
+import { isRehearsal, runSubject, runTarget } from "../../../../core/records/subject.ts";
 import { ENVIRONMENTS } from "../../../../core/target/environment.ts";
 import { figuresShape } from "../../../backups/core/figures.ts";
 
@@ -94,16 +89,6 @@ export const fleetRecordShape = z.looseObject({
   ),
 });
 export type FleetRecord = Readonly<z.infer<typeof fleetRecordShape>>;
-
-/**
- * The name that a target's attempts are filed under. Disposable clusters share one name per type.
- */
-export function historyName(target: string): string {
-  const [type = "", name = ""] = target.split(":");
-  // Up to 0.3, rehearsals on this machine used a disposable local target, so continue that history.
-  if (type === "standalone") return lastingTarget(target) === "" ? "local-targets" : name;
-  return type === "cluster" && name !== "" ? name : `${type || "local"}-targets`;
-}
 
 export function clusterPage(cluster: string): string {
   return `cluster-${cluster}.html`;

@@ -3,11 +3,12 @@
 import type { Outcome } from "../../../../../core/outcome.ts";
 import { targetArgument } from "../../../../../core/records/subject.ts";
 import { type Message, messageJson, type Text } from "../../../../../text/say.ts";
+import { type Period } from "../../../../../util/period.ts";
 import { attemptCluster, type IndexRow } from "../../history/attempts.ts";
 import type { IndexExercise } from "../../history/exercises.ts";
 import { type OpenFinding, openFindings } from "../../history/findings.ts";
 import type { IndexInput } from "../../history/model.ts";
-import { isWithin, type Period, periodLastDay } from "../../history/quarter.ts";
+import { isWithin, periodLastDay } from "../../history/quarter.ts";
 import { type RunSummary } from "../../history/summary.ts";
 import { type AuditedAttempt, auditAttempts } from "../attempts.ts";
 import { EVIDENCE, type EvidenceId, type EvidenceKind, SCENARIOS } from "./evidence.ts";
