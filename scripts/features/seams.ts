@@ -14,6 +14,11 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   // The runner.
 
   // Verdicts, reports and evidence.
+  sections: ["SectionSource", "report/run/section-source.ts"],
+  "test-cases": ["TestCaseSource", "report/run/test-case.ts"],
+  timeline: ["TimelineSource", "report/run/timeline-source.ts"],
+  formats: ["RunFormat", "evidence/run-format.ts"],
+  verifiers: ["Verifier", "evidence/verify/verifier.ts"],
 
   // Commands and the library.
 };

@@ -7,7 +7,7 @@ import { refuseCrlf } from "../core/line-ends.ts";
 import { RUNBOOK_FILE, writtenRunbook } from "../core/operations/results.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
-import { renderOscal } from "../features/audit/report/controls/oscal.ts";
+import { featureFormats } from "../features/joined/formats.ts";
 import { readJournal } from "../journal/journal.ts";
 import { foldRun } from "../measure/fold/fold.ts";
 import { printRecord } from "../measure/fold/print-record.ts";
@@ -50,7 +50,7 @@ const RENDERERS: Readonly<Record<string, (record: RunRecord, language: Language)
   github: (record, language) => renderStepSummary([record], language),
   junit: renderJunit,
   ctrf: renderCtrf,
-  oscal: (record) => renderOscal([{ record, files: [] }], null),
+  ...Object.fromEntries(featureFormats.map(({ name, render }) => [name, render])),
   json: (record) => `${JSON.stringify(record, null, 1)}\n`,
 };
 
@@ -120,10 +120,7 @@ export function renderRun(dir: string, format: string, language: Language): stri
   return fromEvents(dir, (read) => renderAs(printRecord(fold(read), spoken), format, spoken));
 }
 
-/**
- * One format of a record: html, md, github, junit, ctrf, oscal or json. The record has to be
- * printed in the same language.
- */
+/** One format of a record. The record has to be printed in the same language. */
 export function renderAs(record: RunRecord, format: string, language: Language = ENGLISH): string {
   const render = Object.hasOwn(RENDERERS, format) ? RENDERERS[format] : undefined;
   if (render === undefined)

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf, withLf } from "../../core/line-ends.ts";
-import { verifyRedacted } from "../../features/audit/evidence/redact/verify.ts";
+import { featureVerifiers } from "../../features/joined/verifiers.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
@@ -32,9 +32,11 @@ export function verifyFolder(dir: string, { keys, ledger, approval }: VerifyRequ
   const view = ledger === null && !existsSync(file) ? null : readLedgerView(file);
   const isLedgerConverted = view?.problem === CRLF_PROBLEM;
   const options = { keys, ledger: isLedgerConverted ? { ...view, problem: null } : view };
-  const result = existsSync(join(dir, REDACTION_FILE))
-    ? verifyRedacted(dir, options)
-    : verifyRun(dir, { ...options, approval, rebuild: derivedFiles, version: version() });
+  const [verifyRedacted] = featureVerifiers.flatMap((each) => each.verifyRedacted ?? []);
+  const result =
+    verifyRedacted !== undefined && existsSync(join(dir, REDACTION_FILE))
+      ? verifyRedacted(dir, options)
+      : verifyRun(dir, { ...options, approval, rebuild: derivedFiles, version: version() });
   return result.ok && isLedgerConverted
     ? unreadableResult(result, "ledger")
     : withLineEnds(dir, result);

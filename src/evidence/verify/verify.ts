@@ -4,22 +4,19 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorLine } from "../../core/errors.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { verifyReview } from "../../features/exercises/evidence/review/verify.ts";
+import { featureVerifiers } from "../../features/joined/verifiers.ts";
 import { counted, type Message, say } from "../../text/say.ts";
-import type { KnownKey } from "../known-keys.ts";
 import { attestedResult, runStatement } from "../statement.ts";
 import { type ApprovalRequest, checkApproval } from "./approval.ts";
 import type { Check, CheckResults } from "./check.ts";
 import { checkFiles, checkRebuilt } from "./files.ts";
 import { checkJournal, type JournalCheck } from "./journal-check.ts";
-import { checkLedger, type LedgerView } from "./ledger.ts";
+import { checkLedger } from "./ledger.ts";
 import { LIMITS, type VerifyResult } from "./result.ts";
 import { checkSignatures } from "./signatures.ts";
+import type { TrustedInputs } from "./verifier.ts";
 
-export interface VerifyOptions {
-  /** Trusted keys; if empty, the signer is not checked. */
-  readonly keys: readonly KnownKey[];
-  readonly ledger: LedgerView | null;
+export interface VerifyOptions extends TrustedInputs {
   /** Absent if the approval's signatures were not checked. */
   readonly approval?: ApprovalRequest | undefined;
   /** Rebuilds every derived file from a folder's journal, run.json first. Throws if it can't. */
@@ -54,7 +51,7 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
   });
   const approval =
     record === null ? { checks: [], notChecked: [] } : checkApproval(record, options.approval);
-  const review = checkReview(dir, options);
+  const added = featureVerifiers.flatMap(({ check }) => check?.(dir, options) ?? []);
   const checks = [
     ...files.checks,
     ...journalChecks(journal),
@@ -64,7 +61,7 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
     ...ledger.checks,
     ...signatures.checks,
     ...approval.checks,
-    ...review.checks,
+    ...added.flatMap((each) => each.checks),
   ];
   const failed = checks.find(({ ok }) => !ok);
   return {
@@ -82,7 +79,7 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
       ...ledger.notChecked,
       ...signatures.notChecked,
       ...approval.notChecked,
-      ...review.notChecked,
+      ...added.flatMap((each) => each.notChecked),
       ...LIMITS,
     ],
   };
@@ -151,19 +148,4 @@ function checkIdentity(dir: string, { run }: JournalCheck): CheckResults {
       ? say`folder and journal belong to run ${run}`
       : say`the folder is named ${folder}, but its journal belongs to run ${run}`;
   return { checks: [{ name: "identity", ok: folder === run, detail }], notChecked: [] };
-}
-
-function checkReview(dir: string, { keys }: VerifyOptions): CheckResults {
-  if (existsSync(join(dir, "review.json")) || !existsSync(join(dir, "review.json.sig")))
-    return verifyReview(dir, keys);
-  return {
-    checks: [
-      {
-        name: "review",
-        ok: false,
-        detail: say`review.json is missing, although its signature exists`,
-      },
-    ],
-    notChecked: [],
-  };
 }

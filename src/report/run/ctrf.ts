@@ -4,7 +4,8 @@ import type { RunRecord } from "../../core/records/record.ts";
 import { nameToUuid } from "../../util/uuid.ts";
 import { NO_VALUE } from "../format.ts";
 import { clip, plainText } from "../html/escape.ts";
-import { type TestCase, testCases } from "./test-cases.ts";
+import type { TestCase } from "./test-case.ts";
+import { testCases } from "./test-cases.ts";
 
 /**
  * The run as CTRF. Inconclusive maps to `other`, not to passed or skipped. Durations and Unix

@@ -1,31 +1,18 @@
 // One run as a document, and its three formats. Pure: the same record gives the same bytes.
 
 import type { RunRecord } from "../../core/records/record.ts";
-import {
-  changesPart,
-  deployedPart,
-  workloadsPart,
-} from "../../features/applications/report/sections.ts";
-import { isRehearsalOnly } from "../../features/backups/report/facts.ts";
-import { backupPart } from "../../features/backups/report/sections/backup.ts";
-import {
-  backupVerdictSection,
-  rebuildSection,
-} from "../../features/backups/report/sections/backup-verdict.ts";
-import { restoredPart } from "../../features/backups/report/sections/restored.ts";
-import { markedPart } from "../../features/predictions/report/marked.ts";
-import { RUNBOOK_STYLE, runbookParts } from "../../features/runbooks/report/sections.ts";
-import { sitesSection } from "../../features/sites/report/sections.ts";
+import { featureSections } from "../../features/joined/sections.ts";
 import { joinDetails } from "../../text/layout.ts";
 import { ENGLISH, type Language, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { shorten } from "../columns.ts";
 import { documentHtml, environmentTag } from "../document/html.ts";
 import { documentMarkdown } from "../document/markdown.ts";
-import type { ReportDocument } from "../document/model.ts";
+import type { ReportDocument, Section } from "../document/model.ts";
 import { documentText, type TextOptions } from "../document/text.ts";
 import { environmentWord, formatInstant } from "../format.ts";
 import { openRun } from "../opening/one-run.ts";
+import { type SectionSource, sortSources } from "./section-source.ts";
 import { checksPart } from "./sections/checks.ts";
 import { contextPart, residuePart, runPart } from "./sections/context.ts";
 import { dataLedgerParts, dataPart } from "./sections/data.ts";
@@ -56,20 +43,19 @@ const FOR_THE_RECORD = new Set([
 /** `record` must be printed in `language`. */
 export function runDocument(record: RunRecord, language: Language): ReportDocument {
   const { run } = record;
+  const sources = sortSources(featureSections);
+  const addedAfter = (id: SectionSource["after"]): readonly (Section | null)[] =>
+    sources.filter(({ after }) => after === id).flatMap(({ ofRun }) => ofRun(record));
+  const deviations = sources.flatMap((source) => source.deviations?.(record) ?? []);
   const sections = [
-    isRehearsalOnly(record) ? null : pictureSection(record),
-    rebuildSection(record),
-    backupVerdictSection(record),
-    sitesSection(record),
+    sources.some(({ hidesPicture }) => hidesPicture?.(record) === true)
+      ? null
+      : pictureSection(record),
+    ...addedAfter("picture"),
     marginSection(record),
     detailsPart(record, language),
     objectivesPart(record),
-    workloadsPart(record),
-    changesPart([record]),
-    ...runbookParts(record),
-    markedPart(record),
-    backupPart(record),
-    restoredPart(record),
+    ...addedAfter("objectives"),
     notShownPart(record),
     methodPart(record),
     harmsPart(record),
@@ -78,8 +64,8 @@ export function runDocument(record: RunRecord, language: Language): ReportDocume
     ...dataLedgerParts(record),
     checksPart(record),
     probesPart(record),
-    residuePart(record),
-    deployedPart(record),
+    residuePart(record, deviations),
+    ...addedAfter("residue"),
     contextPart(record),
     runPart(record),
     evidencePart(record),
@@ -96,7 +82,7 @@ export function runDocument(record: RunRecord, language: Language): ReportDocume
     opening: openRun(record, language),
     byline: shorten(describeByline(record), 2 * MAX_LABEL_WIDTH),
     sections: sections.filter((each) => each !== null),
-    style: record.runbooks === undefined ? "" : RUNBOOK_STYLE,
+    style: sources.map(({ style }) => style?.(record) ?? "").join(""),
   };
 }
 

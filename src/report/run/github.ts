@@ -9,7 +9,8 @@ import { openRun } from "../opening/one-run.ts";
 import { briefDocument } from "./document.ts";
 import { badness } from "./objective-value.ts";
 import { type Suite, suiteDocument, toSuite, worstOutcome } from "./suite.ts";
-import { type TestCase, testCases } from "./test-cases.ts";
+import type { TestCase } from "./test-case.ts";
+import { testCases } from "./test-cases.ts";
 
 /**
  * GitHub drops a step's entire summary above 1 MiB. This limit per command leaves room for others.

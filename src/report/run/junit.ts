@@ -5,7 +5,8 @@ import type { Finding } from "../../core/records/finding.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { NO_VALUE } from "../format.ts";
 import { escapeXml, oneLine } from "../html/escape.ts";
-import { MAX_TEST_NAME_LENGTH, type TestCase, testCases } from "./test-cases.ts";
+import type { TestCase } from "./test-case.ts";
+import { MAX_TEST_NAME_LENGTH, testCases } from "./test-cases.ts";
 
 type Pairs = readonly (readonly [name: string, value: string])[];
 

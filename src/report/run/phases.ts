@@ -8,8 +8,7 @@ import type {
   RunRecord,
   StepResult,
 } from "../../core/records/record.ts";
-import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
-import { SITE_FENCE, SITE_SWITCH } from "../../features/sites/core/records.ts";
+import { featureTimeline } from "../../features/joined/timeline.ts";
 import { REACHED_TEXT } from "../../measure/detection.ts";
 import type { Span } from "../../measure/spans.ts";
 import { reword, upperFirst } from "../../text/layout.ts";
@@ -17,28 +16,7 @@ import { messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { stepLabel } from "../format.ts";
 import { recoveryName } from "../terms.ts";
-
-export type PhaseKind = "baseline" | "fault" | "repair" | "between" | "settle";
-
-export interface Phase extends Span {
-  readonly kind: PhaseKind;
-  readonly label: Text;
-}
-
-export type MomentKind =
-  | "fault"
-  | "effect"
-  | "restored"
-  | "repair"
-  | "repaired"
-  | "leader"
-  | "alarm";
-
-export interface Moment {
-  readonly atMs: number;
-  readonly kind: MomentKind;
-  readonly text: Text;
-}
+import type { Moment, Phase, RepairAttempt } from "./timeline-source.ts";
 
 /** A fault in place: from its start until it was repaired, or until the run's end. */
 export interface FaultBand extends Span {
@@ -100,12 +78,11 @@ export function runPhases(record: RunRecord): readonly Phase[] {
   if (bands.length === 0) return [{ ...span, kind: "baseline", label: say`no fault` }];
   const firstFault = Math.min(...bands.map((band) => band.fromMs));
   const lastFault = Math.max(...bands.map((band) => band.fromMs));
-  const nets = (record.runbooks ?? []).flatMap((runbook) => undoStart(runbook, record) ?? []);
   const edges = [
     span.fromMs,
     span.toMs,
-    ...nets,
-    ...switchPhases(record).flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
+    ...listAttempts(record).flatMap(({ undoFromMs }) => undoFromMs ?? []),
+    ...addedPhases(record).flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
     ...bands.flatMap((band) => [band.fromMs, band.toMs, band.repairFromMs ?? band.fromMs]),
   ]
     .filter((ms) => ms >= span.fromMs && ms <= span.toMs)
@@ -135,15 +112,8 @@ export function runPhases(record: RunRecord): readonly Phase[] {
   return phases;
 }
 
-/** The steps of a switch between sites, which go on when no fault is in place. */
-function switchPhases({ sites, steps, durationMs }: RunRecord): readonly Phase[] {
-  if (sites === undefined) return [];
-  return steps.flatMap(({ kind, drill, startedAtMs, faultAtMs, endedAtMs }): readonly Phase[] => {
-    const span = { fromMs: faultAtMs ?? startedAtMs, toMs: endedAtMs ?? durationMs };
-    if (drill === SITE_FENCE) return [{ ...span, kind: "fault", label: say`fencing` }];
-    if (kind === "runbook") return [{ ...span, kind: "repair", label: say`runbook` }];
-    return drill === SITE_SWITCH ? [{ ...span, kind: "repair", label: say`recovery` }] : [];
-  });
+function addedPhases(record: RunRecord): readonly Phase[] {
+  return featureTimeline.flatMap(({ phases }) => phases?.(record) ?? []);
 }
 
 interface PhaseSource {
@@ -155,9 +125,9 @@ interface PhaseSource {
 }
 
 function classifyPhase(at: PhaseSource, record: RunRecord): Pick<Phase, "kind" | "label"> {
-  const runbook = at.repairing && followedRunbook(at.repairing.step, record);
-  if (runbook !== undefined && at.fromMs < (undoStart(runbook, record) ?? Number.POSITIVE_INFINITY))
-    return { kind: "repair", label: say`runbook` };
+  const attempt = at.repairing && findAttempt(at.repairing.step, record);
+  if (attempt !== undefined && at.fromMs < (attempt.undoFromMs ?? Number.POSITIVE_INFINITY))
+    return { kind: "repair", label: attempt.label };
   if (at.repairing !== undefined)
     return {
       kind: "repair",
@@ -165,35 +135,27 @@ function classifyPhase(at: PhaseSource, record: RunRecord): Pick<Phase, "kind" |
     };
   if (at.active.length > 0 && at.active.every(({ step }) => isUnconfirmed(step)))
     return { kind: "between", label: say`fault not confirmed` };
-  const switching = switchPhases(record).find(
+  const added = addedPhases(record).find(
     ({ fromMs, toMs }) => fromMs <= at.fromMs && at.fromMs < toMs,
   );
-  if (switching !== undefined) return { kind: switching.kind, label: switching.label };
+  if (added !== undefined) return { kind: added.kind, label: added.label };
   if (at.active.length > 0)
     return {
       kind: "fault",
       label: at.active.some((band) => band.open) ? say`fault, not undone` : say`fault held`,
     };
   if (at.fromMs < at.firstFault) return { kind: "baseline", label: say`baseline` };
-  return at.fromMs < Math.max(at.lastFault, ...switchPhases(record).map(({ fromMs }) => fromMs))
+  return at.fromMs < Math.max(at.lastFault, ...addedPhases(record).map(({ fromMs }) => fromMs))
     ? { kind: "between", label: say`between` }
     : { kind: "settle", label: say`settle and soak` };
 }
 
-/** The runbook that began to repair a step's fault. */
-function followedRunbook({ id }: StepResult, { runbooks }: RunRecord): RunbookResult | undefined {
-  return runbooks?.find(
-    ({ faults, stages }) =>
-      faults.includes(id) && stages.some(({ stage }) => typeof stage === "number"),
-  );
+function listAttempts(record: RunRecord): readonly RepairAttempt[] {
+  return featureTimeline.flatMap(({ repairs }) => repairs?.(record) ?? []);
 }
 
-function undoStart({ endedAtMs, faults }: RunbookResult, { steps }: RunRecord): number | undefined {
-  return (
-    endedAtMs ??
-    steps.findLast(({ id }) => faults.includes(id))?.acts.find(({ phase }) => phase === "undo")
-      ?.startedAtMs
-  );
+function findAttempt({ id }: StepResult, record: RunRecord): RepairAttempt | undefined {
+  return listAttempts(record).find(({ faults }) => faults.includes(id));
 }
 
 /** "recovery" when the step has a procedure of its own, else "undo". */
@@ -204,12 +166,8 @@ function repairKind(step: StepResult): "recovery" | "undo" {
 /** All marks for the time axis, in chronological order. */
 export function runMoments(record: RunRecord): readonly Moment[] {
   const moments = [
-    ...record.steps.flatMap((step) => stepMoments(step, followedRunbook(step, record))),
-    ...(record.runbooks ?? []).flatMap(({ netFired, endedAtMs }): Moment[] =>
-      netFired && endedAtMs !== null
-        ? [{ atMs: endedAtMs, kind: "repair", text: say`Safety net fired` }]
-        : [],
-    ),
+    ...record.steps.flatMap((step) => stepMoments(step, findAttempt(step, record))),
+    ...featureTimeline.flatMap((source) => source.moments?.(record) ?? []),
     ...record.leaders.flatMap((line) => leaderMoments(line)),
     ...alarmMoments(record.alarms ?? []),
   ];
@@ -259,7 +217,7 @@ function sinceText(now: Text, before: LeaderSpan, { holder }: LeaderSpan): Text 
     : say`${now}; previously ${before.holder}`;
 }
 
-function stepMoments(step: StepResult, runbook: RunbookResult | undefined): readonly Moment[] {
+function stepMoments(step: StepResult, attempt: RepairAttempt | undefined): readonly Moment[] {
   if (step.kind !== "drill" || step.faultAtMs === null) return [];
   const { faultAtMs } = step;
   const moments: Moment[] = [
@@ -294,7 +252,7 @@ function stepMoments(step: StepResult, runbook: RunbookResult | undefined): read
       text: step.healed === true ? say`Fault healed` : say`Fault ended early`,
     });
   if (back !== null) moments.push(back);
-  return [...moments, ...repairMoments(step, runbook)];
+  return [...moments, ...repairMoments(step, attempt)];
 }
 
 const REPAIR_TEXT = {
@@ -305,15 +263,18 @@ const REPAIR_TEXT = {
   },
 };
 
-function repairMoments(step: StepResult, runbook: RunbookResult | undefined): readonly Moment[] {
+function repairMoments(step: StepResult, attempt: RepairAttempt | undefined): readonly Moment[] {
   const { started, finished } = REPAIR_TEXT[repairKind(step)];
   const moments: Moment[] = [];
   if (step.repairStartedAtMs !== null) {
-    const text = runbook === undefined ? started : say`First step of the runbook`;
+    const text = attempt?.startedText ?? started;
     moments.push({ atMs: step.repairStartedAtMs, kind: "repair", text });
   }
   if (step.repairedAtMs !== null) {
-    const text = step.repairedAtMs <= (runbook?.endedAtMs ?? 0) ? say`Cluster healthy` : finished;
+    const text =
+      attempt !== undefined && step.repairedAtMs <= (attempt.endedAtMs ?? 0)
+        ? attempt.finishedText
+        : finished;
     moments.push({ atMs: step.repairedAtMs, kind: "repaired", text });
   }
   return moments;

@@ -2,19 +2,13 @@
 
 import type { Outcome } from "../../core/outcome.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { changesPart } from "../../features/applications/report/sections.ts";
-import { tabulateWorkloads } from "../../features/applications/report/workload-table.ts";
 import { tallyDrills } from "../../features/exercises/measure/fold.ts";
+import { featureSections } from "../../features/joined/sections.ts";
 import { counted, type Language, say } from "../../text/say.ts";
-import {
-  badge,
-  plainTable,
-  type ReportDocument,
-  type Section,
-  section,
-} from "../document/model.ts";
+import type { ReportDocument } from "../document/model.ts";
 import { openRuns, type TabledRun } from "../opening/many-runs.ts";
 import { layOutOpening } from "../opening/opening.ts";
+import { sortSources } from "./section-source.ts";
 
 const WORST_FIRST: readonly Outcome[] = [
   "failed",
@@ -60,18 +54,8 @@ export function suiteDocument({ runs, leftBroken }: Suite, language: Language): 
     title: say`Suite of ${counted(runs.length, "drill")}`,
     labels: [],
     opening: layOutOpening({ ...opening, ...unexplained }, language),
-    sections: [workloadMatrix(records), changesPart(records)].filter((each) => each !== null),
+    sections: sortSources(featureSections)
+      .flatMap(({ ofSuite }) => ofSuite?.(records) ?? [])
+      .filter((each) => each !== null),
   };
-}
-
-function workloadMatrix(records: readonly RunRecord[]): Section | null {
-  const matrix = tabulateWorkloads(records);
-  if (matrix === null) return null;
-  const rows = matrix.rows.map(({ workload, cells }) => [
-    workload,
-    ...cells.map((cell) => (cell === null ? "" : badge(cell.verdict, cell.measured))),
-  ]);
-  return section("workloads", say`Workloads`, [
-    plainTable(say`Workloads`, [say`Workload`, ...matrix.columns], rows),
-  ]);
 }

@@ -1,74 +1,30 @@
-// A run as test cases for every CI format: one per runbook, objective and check, and one for the
-// run itself, so that a refused or broken run is never an empty, green file. Steps get none,
-// because they would bury the objectives.
+// A run as test cases for every CI format: one per objective and check, those of features, and one
+// for the run itself, so that a refused or broken run is never an empty, green file. Steps get
+// none, because they would bury the objectives.
 
 import { countsRequests } from "../../core/objective.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
-import type { WorkloadResult } from "../../features/applications/core/records.ts";
-import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
-import { describeRunbook } from "../../features/runbooks/measure/words.ts";
-import { stageRows } from "../../features/runbooks/report/stage-rows.ts";
-import { joinDetails } from "../../text/layout.ts";
-import { messageText } from "../../text/say.ts";
+import { featureTestCases } from "../../features/joined/test-cases.ts";
 import { oneLine } from "../html/escape.ts";
-
-export interface TestCase {
-  readonly group: "runbook" | "objective" | "workload" | "check" | "run";
-  /**
-   * One line of plain text, unique within the run. At most MAX_TEST_NAME_LENGTH characters, plus a
-   * short suffix.
-   */
-  readonly name: string;
-  readonly timeMs: number;
-  readonly problem: Problem | null;
-  /** The place in a runbook, relative to the working directory. */
-  readonly place?: { readonly file: string; readonly line: number };
-}
-
-interface Problem {
-  /**
-   * "failure" is a missed objective. "error" means no conclusion is possible, which is neither a
-   * pass nor a skip.
-   */
-  readonly element: "failure" | "error";
-  readonly type: string;
-  readonly message: string;
-  readonly detail: string;
-}
+import type { TestCase, TestCaseSource, TestProblem } from "./test-case.ts";
 
 /** Longest test name in characters; some servers cut or refuse longer ones. */
 export const MAX_TEST_NAME_LENGTH = 200;
 
 /** All cases of a run, in the order in which they are printed. */
 export function testCases(record: RunRecord): readonly TestCase[] {
+  const addedAt = (wanted: TestCaseSource["position"]): readonly TestCase[] =>
+    featureTestCases
+      .filter(({ position }) => position === wanted)
+      .flatMap(({ ofRun }) => ofRun(record));
   const others = [
-    ...(record.runbooks ?? []).map(runbookCase),
+    ...addedAt("before objectives"),
     ...record.objectives.map(objectiveCase),
-    ...(record.workloads ?? []).map(workloadCase),
+    ...addedAt("after objectives"),
     ...record.assertions.map(checkCase),
   ];
   return withUniqueNames([...others, runCase(record, others)]);
-}
-
-function runbookCase(runbook: RunbookResult): TestCase {
-  const { file, at, result, endedAtMs, faultAtMs } = runbook;
-  const message = messageText(describeRunbook(runbook));
-  const steps = stageRows(runbook).map((row) =>
-    messageText(joinDetails([row.label, row.took, row.result, row.detail])),
-  );
-  const kind =
-    result === "failed"
-      ? ({ element: "failure", type: "runbook" } as const)
-      : ({ element: "error", type: "inconclusive" } as const);
-  return {
-    group: "runbook",
-    name: `runbook ${file}`,
-    timeMs: (endedAtMs ?? faultAtMs) - faultAtMs,
-    problem:
-      result === "repaired" ? null : { ...kind, message, detail: [message, ...steps].join("\n") },
-    place: { file, line: at?.line ?? 1 },
-  };
 }
 
 function objectiveCase(objective: ObjectiveResult): TestCase {
@@ -94,21 +50,6 @@ function objectiveCase(objective: ObjectiveResult): TestCase {
   };
 }
 
-function workloadCase({ name, verdict, because, causes }: WorkloadResult): TestCase {
-  const message = [...causes.map(({ text }) => text), because].join(" ");
-  const kind =
-    verdict === "missed"
-      ? ({ element: "failure", type: "workload" } as const)
-      : ({ element: "error", type: "inconclusive" } as const);
-  const detail = [message, ...causes.map(({ patch }) => patch)].join("\n\n");
-  return {
-    group: "workload",
-    name,
-    timeMs: 0,
-    problem: verdict === "met" ? null : { ...kind, message, detail },
-  };
-}
-
 function checkCase(assertion: AssertionChecked): TestCase {
   const where = assertion.step === null ? assertion.phase : `${assertion.phase} ${assertion.step}`;
   return {
@@ -130,7 +71,7 @@ function checkCase(assertion: AssertionChecked): TestCase {
 /** The case for the run itself. It passes if another case already explains why the run did not. */
 function runCase(record: RunRecord, others: readonly TestCase[]): TestCase {
   const detail = [record.verdict, ...record.reasons].join("\n");
-  const problem = (element: Problem["element"], type: string): Problem => ({
+  const problem = (element: TestProblem["element"], type: string): TestProblem => ({
     element,
     type,
     message: record.verdict,

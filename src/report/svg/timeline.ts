@@ -6,14 +6,8 @@ import type { Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { cutColumns } from "../columns.ts";
 import { type Markup, markup, trusted, withWords } from "../html/markup.ts";
-import {
-  type FaultBand,
-  faultBands,
-  isUnconfirmed,
-  type Moment,
-  type Phase,
-  runPhases,
-} from "../run/phases.ts";
+import { type FaultBand, faultBands, isUnconfirmed, runPhases } from "../run/phases.ts";
+import type { Moment, Phase } from "../run/timeline-source.ts";
 import { chartHeight, drawChart, type ShareChart } from "./customers.ts";
 import { paint } from "./defs.ts";
 import { LEADER_ROW_HEIGHT, leaderRow } from "./leaders.ts";

@@ -1,19 +1,21 @@
 // Each workload's result with the changes to make, and what was deployed.
 import type { RunRecord } from "../../../core/records/record.ts";
 import {
+  badge,
   code,
   listing,
   paragraph,
   phrase,
   plainTable,
   type Section,
+  section,
   table,
   verdictBadge,
   withNote,
 } from "../../../report/document/model.ts";
 import { listNames } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
-import { DEPLOYED_COLUMNS, listCauses, listDeployed } from "./workload-table.ts";
+import { DEPLOYED_COLUMNS, listCauses, listDeployed, tabulateWorkloads } from "./workload-table.ts";
 
 export function workloadsPart({ workloads }: RunRecord): Section | null {
   if (workloads === undefined) return null;
@@ -64,4 +66,16 @@ export function deployedPart({ facts }: RunRecord): Section | null {
       ),
     ],
   };
+}
+
+export function workloadMatrix(records: readonly RunRecord[]): Section | null {
+  const matrix = tabulateWorkloads(records);
+  if (matrix === null) return null;
+  const rows = matrix.rows.map(({ workload, cells }) => [
+    workload,
+    ...cells.map((cell) => (cell === null ? "" : badge(cell.verdict, cell.measured))),
+  ]);
+  return section("workloads", say`Workloads`, [
+    plainTable(say`Workloads`, [say`Workload`, ...matrix.columns], rows),
+  ]);
 }

@@ -1,7 +1,7 @@
 // An exercise as JUnit XML: one suite per counted run, and one for the exercise itself.
 
 import { type JunitSuite, junitSuite, junitXml } from "../../../report/run/junit.ts";
-import type { TestCase } from "../../../report/run/test-cases.ts";
+import type { TestCase } from "../../../report/run/test-case.ts";
 import { messageText } from "../../../text/say.ts";
 import type { ShownExercise } from "./summary.ts";
 

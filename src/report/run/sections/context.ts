@@ -5,7 +5,6 @@ import { measuresCluster } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { sourceName } from "../../../core/records/source.ts";
 import { harmfulResidue, type Residue } from "../../../core/target/target.ts";
-import { deviationLines } from "../../../features/runbooks/report/stage-rows.ts";
 import { lookUpWord } from "../../../text/layout.ts";
 import { listNames } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
@@ -140,11 +139,11 @@ function approval(record: RunRecord): Text {
 }
 
 /** Deviations from the plan, and leftovers on the target. Null for a run that touched nothing. */
-export function residuePart(record: RunRecord): Section | null {
+export function residuePart(record: RunRecord, moreDeviations: readonly Text[]): Section | null {
   const found = record.residue ?? [];
   const deviations = [
     ...record.notes.filter(({ kind }) => kind === "deviation").map((note) => note.text),
-    ...(record.runbooks ?? []).flatMap(deviationLines),
+    ...moreDeviations,
   ];
   const other = record.notes
     .filter(({ kind }) => kind !== "deviation")

@@ -12,25 +12,16 @@ import { DIGESTS_FILE, derivedFiles, REDACTION_FILE } from "../../../../evidence
 import { parseSums } from "../../../../evidence/sums.ts";
 import type { Check, CheckResults } from "../../../../evidence/verify/check.ts";
 import { checkFiles, checkRebuilt } from "../../../../evidence/verify/files.ts";
-import {
-  checkLedger,
-  type LedgerView,
-  redactionCaveats,
-} from "../../../../evidence/verify/ledger.ts";
+import { checkLedger, redactionCaveats } from "../../../../evidence/verify/ledger.ts";
 import { LIMITS, type VerifyResult } from "../../../../evidence/verify/result.ts";
+import type { TrustedInputs } from "../../../../evidence/verify/verifier.ts";
 import { counted, type Message, say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { version } from "../../../../util/version.ts";
 import { ORIGINAL_SIGNATURE, ORIGINAL_SUMS } from "./run.ts";
 
-export interface RedactedOptions {
-  /** Keys trusted to have signed the original; empty skips the check. */
-  readonly keys: readonly KnownKey[];
-  readonly ledger: LedgerView | null;
-}
-
 /** Checks a redacted copy of a run's folder. */
-export function verifyRedacted(dir: string, { keys, ledger }: RedactedOptions): VerifyResult {
+export function verifyRedacted(dir: string, { keys, ledger }: TrustedInputs): VerifyResult {
   const digests = parseDigests(readTextFile(dir, DIGESTS_FILE) ?? "none");
   const journal = readRedactedJournal(readTextFile(dir, "events.jsonl") ?? "", digests ?? []);
   const started = journal.events.find((event) => event.type === "run.started");

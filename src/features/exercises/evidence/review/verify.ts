@@ -6,6 +6,7 @@ import { parsePublicKey } from "../../../../evidence/keys.ts";
 import { judgeKey, type KnownKey } from "../../../../evidence/known-keys.ts";
 import { BUNDLE_FILE, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../../../../evidence/sums.ts";
 import type { Check, CheckResults } from "../../../../evidence/verify/check.ts";
+import type { TrustedInputs } from "../../../../evidence/verify/verifier.ts";
 import { counted, type Message, say, type Text } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
@@ -145,4 +146,20 @@ export function hasSignedRun(dir: string, keyId: string, publicPem: string | nul
 function readBytes(dir: string, name: string): Buffer | null {
   const file = join(dir, name);
   return existsSync(file) ? readFileSync(file) : null;
+}
+
+/** Also fails if a run's review was deleted and its signature was left. */
+export function checkRunReview(dir: string, { keys }: TrustedInputs): CheckResults {
+  if (existsSync(join(dir, "review.json")) || !existsSync(join(dir, "review.json.sig")))
+    return verifyReview(dir, keys);
+  return {
+    checks: [
+      {
+        name: "review",
+        ok: false,
+        detail: say`review.json is missing, although its signature exists`,
+      },
+    ],
+    notChecked: [],
+  };
 }

@@ -1,0 +1,12 @@
+import type { SectionSource } from "../../../report/run/section-source.ts";
+import { changesPart, deployedPart, workloadMatrix, workloadsPart } from "../report/sections.ts";
+
+export const sections: readonly SectionSource[] = [
+  {
+    after: "objectives",
+    order: 10,
+    ofRun: (record) => [workloadsPart(record), changesPart([record])],
+    ofSuite: (records) => [workloadMatrix(records), changesPart(records)],
+  },
+  { after: "residue", order: 10, ofRun: (record) => [deployedPart(record)] },
+];

@@ -1,0 +1,17 @@
+import type { TestCase } from "../../../report/run/test-case.ts";
+import type { WorkloadResult } from "../core/records.ts";
+
+export function workloadCase({ name, verdict, because, causes }: WorkloadResult): TestCase {
+  const message = [...causes.map(({ text }) => text), because].join(" ");
+  const kind =
+    verdict === "missed"
+      ? ({ element: "failure", type: "workload" } as const)
+      : ({ element: "error", type: "inconclusive" } as const);
+  const detail = [message, ...causes.map(({ patch }) => patch)].join("\n\n");
+  return {
+    group: "workload",
+    name,
+    timeMs: 0,
+    problem: verdict === "met" ? null : { ...kind, message, detail },
+  };
+}

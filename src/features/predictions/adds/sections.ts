@@ -1,0 +1,6 @@
+import type { SectionSource } from "../../../report/run/section-source.ts";
+import { markedPart } from "../report/marked.ts";
+
+export const sections: readonly SectionSource[] = [
+  { after: "objectives", order: 30, ofRun: (record) => [markedPart(record)] },
+];

@@ -1,0 +1,6 @@
+import type { TestCaseSource } from "../../../report/run/test-case.ts";
+import { runbookCase } from "../report/runbook-case.ts";
+
+export const testCases: readonly TestCaseSource[] = [
+  { position: "before objectives", ofRun: ({ runbooks = [] }) => runbooks.map(runbookCase) },
+];

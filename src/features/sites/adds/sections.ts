@@ -1,0 +1,6 @@
+import type { SectionSource } from "../../../report/run/section-source.ts";
+import { sitesSection } from "../report/sections.ts";
+
+export const sections: readonly SectionSource[] = [
+  { after: "picture", order: 20, ofRun: (record) => [sitesSection(record)] },
+];

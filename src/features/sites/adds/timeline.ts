@@ -1,0 +1,4 @@
+import type { TimelineSource } from "../../../report/run/timeline-source.ts";
+import { switchPhases } from "../report/switch-phases.ts";
+
+export const timeline: readonly TimelineSource[] = [{ phases: switchPhases }];

@@ -1,0 +1,34 @@
+import type { RunRecord } from "../../core/records/record.ts";
+
+export interface TestCase {
+  /** "objective", "check", "run", or a feature's own word. */
+  readonly group: string;
+  /**
+   * One line of plain text, unique within the run. At most MAX_TEST_NAME_LENGTH characters, plus a
+   * short suffix.
+   */
+  readonly name: string;
+  readonly timeMs: number;
+  readonly problem: TestProblem | null;
+  /** The place in the tested file, relative to the working directory. */
+  readonly place?: { readonly file: string; readonly line: number };
+}
+
+export interface TestProblem {
+  /**
+   * "failure" is a missed objective. "error" means no conclusion is possible, which is neither a
+   * pass nor a skip.
+   */
+  readonly element: "failure" | "error";
+  readonly type: string;
+  readonly message: string;
+  readonly detail: string;
+}
+
+/** Adds test cases to a run in JUnit, CTRF and GitHub's annotations. */
+export interface TestCaseSource {
+  /** Both come before the checks. */
+  readonly position: "before objectives" | "after objectives";
+  /** Called for every run. Must be pure. */
+  readonly ofRun: (record: RunRecord) => readonly TestCase[];
+}
