@@ -4,9 +4,9 @@ import { resolveTarget, type TargetChoice, type TargetRequest } from "../app/tar
 import { createError } from "../core/errors.ts";
 import { SITES_TYPE } from "../core/sites/sites.ts";
 import type { TargetOverrides } from "../core/target/target-type.ts";
-import { deployFlags } from "../features/applications/cli/deploy-flags.ts";
 import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
+import { deployFlags } from "./deploy-flags.ts";
 import { membersFlag } from "./parse-flags.ts";
 
 /** Options that configure a kind cluster. */

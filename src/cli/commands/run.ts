@@ -10,7 +10,6 @@ import { DEPLOY_FLAGS, isSetUpError } from "../../core/application/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { historyName } from "../../core/records/subject.ts";
-import { DEPLOY_OPTIONS } from "../../features/applications/cli/deploy-flags.ts";
 import { gateRuns } from "../../features/gate/app/gate-runs.ts";
 import {
   COMPARE_OPTION,
@@ -30,6 +29,7 @@ import {
   type ParsedOptions,
   parseOptions,
 } from "../command.ts";
+import { DEPLOY_OPTIONS } from "../deploy-flags.ts";
 import { describeInvocation } from "../invocation.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { numberFlag, setFlags, timeFlag } from "../parse-flags.ts";

@@ -1,14 +1,10 @@
 // Flags that deploy a team's application to a kind cluster.
 
-import type { OptionHelp, ParsedOptions } from "../../../cli/command.ts";
-import {
-  DEPLOY_FLAGS,
-  type DeploySource,
-  type DeploySpec,
-} from "../../../core/application/deploy.ts";
-import { createError } from "../../../core/errors.ts";
-import { say } from "../../../text/say.ts";
-import { parseDuration } from "../../../util/duration.ts";
+import { DEPLOY_FLAGS, type DeploySource, type DeploySpec } from "../core/application/deploy.ts";
+import { createError } from "../core/errors.ts";
+import { say } from "../text/say.ts";
+import { parseDuration } from "../util/duration.ts";
+import type { OptionHelp, ParsedOptions } from "./command.ts";
 
 export const DEPLOY_OPTIONS: readonly OptionHelp[] = [
   {

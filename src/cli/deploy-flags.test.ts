@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { parseOptions } from "../../../cli/command.ts";
-import { help } from "../../../cli/commands/up.ts";
+import { parseOptions } from "./command.ts";
+import { help } from "./commands/up.ts";
 import { deployFlags } from "./deploy-flags.ts";
 
 const read = (line: string) => deployFlags(parseOptions(help, line.split(" ")));
