@@ -26,6 +26,7 @@ import { configJsonSchema } from "../src/targets/profile/json-schema.ts";
 import { chartValuesSchema } from "./chart-values.ts";
 import { DRILL_FOLDERS } from "./drill-folders.ts";
 import { joinedFiles } from "./features/join.ts";
+import { probeTraitsTable } from "./probe-traits-table.ts";
 import { trustPage } from "./trust-page.ts";
 import { versionsPage } from "./versions-page.ts";
 
@@ -38,6 +39,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
   const helps = await allHelp();
   return new Map([
     ...joinedFiles(),
+    ["src/core/probe-traits.generated.ts", probeTraitsTable(registry.probes)],
     ["schema/playbook.schema.json", `${JSON.stringify(playbookJsonSchema(registry), null, 2)}\n`],
     ["schema/suite.schema.json", `${JSON.stringify(suiteJsonSchema(), null, 2)}\n`],
     ["schema/config.schema.json", `${JSON.stringify(configJsonSchema(), null, 2)}\n`],

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { Text } from "../text/say.ts";
 import type { Permission } from "./kube/permission.ts";
 import type { SuppliedPart } from "./planning/supplied-part.ts";
 import type { FindObstacle } from "./target/obstacles.ts";
@@ -18,6 +19,7 @@ export interface ProbeKind {
    * API server, or a single row through the load balancer if the parameter `through` is "front".
    */
   readonly rows: "per-member" | "per-server" | "single";
+  readonly traits: ProbeTraits;
   /** Writes per sample; absent if it only reads. */
   readonly writes?: number;
   /** Kubernetes API permissions that its samples need, given its parsed parameters. */
@@ -27,6 +29,43 @@ export interface ProbeKind {
   readonly isOptional?: (params: Readonly<Record<string, unknown>>) => boolean;
   /** Own parameters, besides `every` and `deadline`. */
   readonly params: z.ZodObject;
+}
+
+/**
+ * What other code needs to know about a probe type. Stored runs are judged by these too, so a
+ * released type keeps its traits. After a change, run `npm run generate`.
+ */
+export interface ProbeTraits {
+  /**
+   * What a sample shows. All but "redundancy" and "internals" count as clients.
+   * - "application": the team's application answers.
+   * - "data": the team's store accepts a numbered row, which is read back for the RPO.
+   * - "replicas": pods are ready.
+   * - "api": the Kubernetes API answers a request.
+   * - "other": anything else that a client needs works.
+   * - "redundancy": no spare is missing. All such probes must succeed at once.
+   * - "internals": a part of the cluster works, whether or not clients notice.
+   */
+  readonly measures:
+    | "application"
+    | "data"
+    | "replicas"
+    | "api"
+    | "other"
+    | "redundancy"
+    | "internals";
+  /** Set if etcd or the API answers it without a scheduler or controller manager. */
+  readonly answeredBy?: "etcd" | "api";
+  /** How its samples may pass through the API server, and so fail with it. */
+  readonly apiDetour?: "proxy" | "port-forward";
+  /** Who keeps its schedule, if the probe worker doesn't. A feed is another process. */
+  readonly sampledBy?: "feed" | "runner";
+  /** Its name inside a finding's sentence. Defaults to the probe's id. */
+  readonly subject?: Text;
+  /** Its name as a heading, for people on a call. Defaults to the probe's id. */
+  readonly label?: Text;
+  /** What it shows, for readers who don't know the playbook. */
+  readonly explanation?: Text;
 }
 
 export function defineProbe(kind: ProbeKind): ProbeKind {

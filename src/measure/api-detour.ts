@@ -1,6 +1,7 @@
 // Probes routed through the API server: their failures during an API outage don't reflect on the
 // application.
 import { SAMPLE } from "../core/probe.ts";
+import { probeTraits } from "../core/probe-traits.ts";
 import { classifyProbe } from "./layers.ts";
 import type { FaultWindow } from "./recovery.ts";
 import { type Series, SPARED } from "./series.ts";
@@ -38,7 +39,9 @@ export function discardApiFailures(series: Series, apiOutages: readonly Span[]):
     if (code === SAMPLE.ok || code === SAMPLE.notSampled || code === SPARED) return code;
     // The proxy returns 503 when a pod refuses, so a refused connection comes from the API server
     // itself.
-    const isOwn = type === "pod-network" && (code === SAMPLE.refused || code === SAMPLE.noLeader);
+    const isOwn =
+      probeTraits(type).apiDetour === "proxy" &&
+      (code === SAMPLE.refused || code === SAMPLE.noLeader);
     const dueMs = t0Ms + n * everyMs;
     if (!isOwn && overlapMs(apiOutages, dueMs, dueMs + deadlineMs) === 0) return code;
     lostToApi += 1;

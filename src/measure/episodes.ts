@@ -2,7 +2,7 @@
 // episode.
 
 import { SAMPLE } from "../core/probe.ts";
-import { REPLICAS_PROBE } from "../core/records/customers.ts";
+import { isReplicasProbe } from "../core/probe-traits.ts";
 import { codesBetween, samplesBetween } from "./series.ts";
 import { countBetween, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
@@ -126,7 +126,7 @@ function findLateNotice(
   { series }: Timeline,
   { faultAtMs, noticedUntilMs = faultAtMs }: EpisodeQuery,
 ): number | undefined {
-  if (series.type !== REPLICAS_PROBE) return undefined;
+  if (!isReplicasProbe(series.type)) return undefined;
   const [first] = samplesBetween(series, faultAtMs, noticedUntilMs);
   const at = codesBetween(series, faultAtMs, noticedUntilMs).indexOf(SAMPLE.other);
   return at < 0 ? undefined : series.t0Ms + (first + at) * series.everyMs;

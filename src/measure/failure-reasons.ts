@@ -1,7 +1,7 @@
 // Reasons for failed requests, keyed by the names of the journal's sample codes.
 
 import { SAMPLE } from "../core/probe.ts";
-import { REPLICAS_PROBE } from "../core/records/customers.ts";
+import { isReplicasProbe } from "../core/probe-traits.ts";
 import type { ProbeSummary } from "../core/records/record.ts";
 import { formatCount } from "../text/count.ts";
 import { lookUpWord } from "../text/layout.ts";
@@ -66,7 +66,7 @@ export function listReasons(failuresBy: FailuresBy): Text {
 
 /** Failure reasons of a probe's samples. Pod status has its own reasons. */
 export function probeReasons({ type, failed, failuresBy }: ProbeSummary): Text {
-  if (type !== REPLICAS_PROBE) return listReasons(failuresBy);
+  if (!isReplicasProbe(type)) return listReasons(failuresBy);
   const { other = 0 } = failuresBy;
   const reasons = [
     [say`not ready{@replicas}`, other] as const,

@@ -2,7 +2,8 @@
 // application wherever that was probed.
 
 import { isDataLedgerProbe } from "../core/data/data-ledger.ts";
-import { isApplicationProbe, REPLICAS_PROBE } from "../core/records/customers.ts";
+import { isEtcdProbe, probeTraits } from "../core/probe-traits.ts";
+import { isApplicationProbe } from "../core/records/customers.ts";
 import type { MeasuredSubject } from "../core/records/record.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { wasFailingAt } from "./credit/interventions.ts";
@@ -10,22 +11,13 @@ import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "./
 import { mergeSpans, overlapMs } from "./spans.ts";
 import type { Timeline } from "./timeline.ts";
 
-const API_TYPES: ReadonlySet<string> = new Set(["api-read", "api-write"]);
-const PROXIED_TYPE = "pod-network";
-/**
- * These use port forwarding when given a Service. Journals up to 0.3 don't record whether they
- * were.
- */
-const FORWARDED_TYPES: ReadonlySet<string> = new Set(["postgres-ledger", "mysql-ledger"]);
-
 /** From the customers inwards. */
 export const LAYERS = ["application", "replicas", "api", "other"] as const;
 export type Layer = (typeof LAYERS)[number];
 
 export function classifyProbe(type: string): Layer {
-  if (isApplicationProbe(type)) return "application";
-  if (type === REPLICAS_PROBE) return "replicas";
-  return API_TYPES.has(type) ? "api" : "other";
+  const { measures } = probeTraits(type);
+  return LAYERS.find((layer) => layer === measures) ?? "other";
 }
 
 export function layerTimelines({ timelines }: Evidence, layer: Layer): readonly Timeline[] {
@@ -77,7 +69,7 @@ export function findMeasurer(
   }
   // Beside a probed API, etcd's own time is not the service's.
   const isBelowApi =
-    timelines.every(({ series }) => series.type.startsWith("etcd-")) &&
+    timelines.every(({ series }) => isEtcdProbe(series.type)) &&
     layerTimelines(evidence, "api").length > 0;
   const isPartOfApi = isOnly("api") && leavesOutSlowerApi(probes, window, evidence);
   return isBelowApi ||
@@ -120,7 +112,7 @@ export function apiDetours(evidence: Evidence): readonly Text[] {
     if (lostToApi !== undefined)
       return say`Probe "${probe}" goes through the API, so it was not sampled while the API was down (${counted(lostToApi, "request")}). Use a "service" probe to measure from inside the cluster.`;
     if (failed === 0) return [];
-    return type === PROXIED_TYPE
+    return probeTraits(type).apiDetour === "proxy"
       ? say`${counted(failed, "request")} from probe "${probe}" failed while the API was down. That probe goes through the API, so this says nothing about your application.`
       : say`${counted(failed, "write")} from probe "${probe}" failed while the API was down. If the probe connects through port forwarding, which needs the API, your database may still have been up.`;
   });
@@ -130,7 +122,8 @@ function failuresWithApi(
   { series: { type, deadlineMs }, failedDueMs }: Timeline,
   evidence: Evidence,
 ): number {
-  if (type !== PROXIED_TYPE && !FORWARDED_TYPES.has(type)) return 0;
+  // Journals up to 0.3 don't record whether a port was in fact forwarded.
+  if (probeTraits(type).apiDetour === undefined) return 0;
   const down = mergeSpans(
     layerTimelines(evidence, "api").flatMap(({ outages, untilMs }) =>
       outages.map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs ?? untilMs })),
@@ -143,6 +136,8 @@ function failuresWithApi(
 export function reachedApplication({ timelines }: Evidence): boolean {
   return [...timelines.values()].some(
     ({ series: { type } }) =>
-      isApplicationProbe(type) || type === PROXIED_TYPE || isDataLedgerProbe(type),
+      isApplicationProbe(type) ||
+      probeTraits(type).apiDetour === "proxy" ||
+      isDataLedgerProbe(type),
   );
 }

@@ -1,5 +1,7 @@
 // When a tenth of requests fail, seconds of success occur by chance. They must not split one long
 // outage into short ones that meet an RTO.
+
+import { isApiProbe } from "../core/probe-traits.ts";
 import { isApplicationProbe } from "../core/records/customers.ts";
 import type { Span } from "./spans.ts";
 import type { Timeline } from "./timeline.ts";
@@ -23,9 +25,7 @@ export function chanceMs(
   hasApi = false,
 ): number {
   const times = timelines
-    .filter(
-      ({ series }) => isApplicationProbe(series.type) || (hasApi && series.type.startsWith("api-")),
-    )
+    .filter(({ series }) => isApplicationProbe(series.type) || (hasApi && isApiProbe(series.type)))
     .map(({ series: { everyMs, type }, failedDueMs }) => {
       const failed = failedDueMs.filter((ms) => ms >= fromMs && ms < toMs);
       const runsMs = failed

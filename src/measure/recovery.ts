@@ -3,6 +3,7 @@
 import type { FaultGoal } from "../core/fault-goal.ts";
 import type { RecoveryKind } from "../core/fields.ts";
 import { isLifeline } from "../core/probe.ts";
+import { isRedundancyProbe, probeTraits } from "../core/probe-traits.ts";
 import type { AlarmSeen } from "../core/records/alarm.ts";
 import { declaredProbe, type ProbePlaced, type ProbeSkipped } from "../core/records/customers.ts";
 import type { EventBody } from "../core/records/event.ts";
@@ -24,22 +25,14 @@ export function isAbout(kind: RecoveryKind, { what }: Observed): boolean {
   return what === kind || (kind === "redundancyRestored" && what === "redundancyLost");
 }
 
-/** Probe types that watch the cluster's internals instead of acting as clients. */
-const INTERNAL_TYPES: ReadonlySet<string> = new Set([
-  "etcd-status",
-  "etcd-redundancy",
-  "kube-redundancy",
-]);
-
 /** Whether probes of this type send the same requests as clients. */
 export function isClientProbe(type: string): boolean {
-  return !INTERNAL_TYPES.has(type) && !isLifeline(type);
+  const { measures } = probeTraits(type);
+  return measures !== "internals" && measures !== "redundancy" && !isLifeline(type);
 }
 
 /** Type and default id of the probe that checks whether nodes and workloads are back. */
 export const KUBE_REDUNDANCY = "kube-redundancy";
-/** All of these must hold at once. */
-export const REDUNDANCY_TYPES: ReadonlySet<string> = new Set(["etcd-redundancy", KUBE_REDUNDANCY]);
 
 /** A drill step and its time window. */
 export interface FaultWindow extends Fault {
@@ -184,7 +177,7 @@ function timeRecovery(
   }
   if (kind === "redundancyRestored") {
     const finer = [...evidence.timelines.values()].filter(({ series }) =>
-      REDUNDANCY_TYPES.has(series.type),
+      isRedundancyProbe(series.type),
     );
     const finding = fromProbes(kind, window, finer, evidence);
     const polled = fromObserved(kind, window, evidence);

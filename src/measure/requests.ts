@@ -1,7 +1,8 @@
 // Objectives that count requests: availability, failed requests, latency.
 
 import type { ObjectiveSpec, RequestThreshold } from "../core/objective.ts";
-import { isApplicationProbe, REPLICAS_PROBE } from "../core/records/customers.ts";
+import { isReplicasProbe } from "../core/probe-traits.ts";
+import { isApplicationProbe } from "../core/records/customers.ts";
 import { hasRule } from "../core/records/rules.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, say, type Text } from "../text/say.ts";
@@ -168,7 +169,7 @@ export function countedTimelines({ spec, promise, evidence }: RequestQuery): rea
   const application = timelines.filter(({ series }) => isApplicationProbe(series.type));
   if (spec.probes.length === 0 && (application.length > 0 || evidence.skipped.length > 0))
     return application;
-  return timelines.filter(({ series }) => series.type !== REPLICAS_PROBE);
+  return timelines.filter(({ series }) => !isReplicasProbe(series.type));
 }
 
 function describeFinding(
@@ -182,7 +183,7 @@ function describeFinding(
     case "availability": {
       const limit = say`objective ${shareText(promise.atLeast)}`;
       const judged = { measured: shareText(share), measuredValue: share };
-      if (series.type === REPLICAS_PROBE) {
+      if (isReplicasProbe(series.type)) {
         const fact = say`after ${faults}, "${probe}" had all replicas ready ${shareText(share)} of the time (${limit})`;
         return { ...judged, subject: "replicas", fact };
       }

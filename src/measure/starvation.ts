@@ -3,6 +3,7 @@
 import { countsRequests, type ObjectiveSpec } from "../core/objective.ts";
 import { opFacts } from "../core/operations/index.ts";
 import { SAMPLE } from "../core/probe.ts";
+import { isApiProbe } from "../core/probe-traits.ts";
 import { HIGH_PRESSURE } from "../core/records/pressure.ts";
 import type { Gap, ObjectiveResult } from "../core/records/record.ts";
 import { say, type Text } from "../text/say.ts";
@@ -134,7 +135,7 @@ function findStarvedSpans(timeline: Timeline, collected: Collected): readonly Sp
   return mergeSpans(around).filter((span) => {
     const share = meanPressure(pressure, findTimeouts(series, span));
     const hasNoOtherCause =
-      series.type.startsWith("api-") && sparesControlPlane(collected) && share >= FULL_PRESSURE;
+      isApiProbe(series.type) && sparesControlPlane(collected) && share >= FULL_PRESSURE;
     // Starvation may begin or end abruptly, so one side of it may be fast.
     return (
       (hasNoOtherCause ||

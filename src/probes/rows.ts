@@ -1,5 +1,6 @@
 import { isDataLedgerProbe } from "../core/data/data-ledger.ts";
 import type { ProbeKind, ProbeSpec } from "../core/probe.ts";
+import { isRedundancyProbe, probeTraits } from "../core/probe-traits.ts";
 import type { ProbeRow } from "../core/records/event.ts";
 import type { Connection } from "../core/target/target.ts";
 import { MIN_EMPTY_INTERVALS } from "./command/intervals.ts";
@@ -35,8 +36,7 @@ export function planRows(
     // Stagger the probes, so that those with equal rates don't all send in the same millisecond.
     const probeT0Ms = firstT0Ms + ((index * STAGGER_MS) % probe.everyMs);
     const inTurn = rotationLength(probe, endpoints.length);
-    const pace =
-      inTurn === 1 || REDUNDANCY_PROBES.has(probe.type) ? 1 : idlePace(probe, sentinelMs);
+    const pace = inTurn === 1 || isRedundancyProbe(probe.type) ? 1 : idlePace(probe, sentinelMs);
     const oneIn = probe.type === "command" ? MIN_EMPTY_INTERVALS : inTurn * pace;
     for (const [turn, endpoint] of endpoints.entries()) {
       rows.push({
@@ -59,7 +59,10 @@ export function planRows(
 
 /** Whether the probe uses the API's proxy or port forwarding. */
 function isThroughApi({ type, params }: ProbeSpec): boolean {
-  return type === "pod-network" || (isDataLedgerProbe(type) && params["service"] !== undefined);
+  return (
+    probeTraits(type).apiDetour === "proxy" ||
+    (isDataLedgerProbe(type) && params["service"] !== undefined)
+  );
 }
 
 const STAGGER_MS = 3;
@@ -74,15 +77,14 @@ const HEALTHY_INTERVAL_MS = 40;
  */
 const MAX_SAMPLES = 3;
 const MAX_MS = 500;
-/** Probes of the cluster's internal state, where any change shows in another probe first. */
-const REDUNDANCY_PROBES: ReadonlySet<string> = new Set(["etcd-redundancy", "kube-redundancy"]);
 
 /** While healthy, a probe's endpoints take turns, and each sends one in this many samples. */
 function rotationLength({ type, everyMs }: ProbeSpec, endpoints: number): number {
   return Math.max(
     1,
     Math.min(
-      REDUNDANCY_PROBES.has(type) ? MAX_SAMPLES : endpoints,
+      // Any change of redundancy shows in another probe first.
+      isRedundancyProbe(type) ? MAX_SAMPLES : endpoints,
       MAX_SAMPLES,
       Math.floor(MAX_MS / everyMs),
     ),

@@ -4,6 +4,7 @@
 import { classifyEtcdError } from "../clients/etcd/client.ts";
 import { errorText, FiredrillError } from "../core/errors.ts";
 import { SAMPLE, type SampleCode } from "../core/probe.ts";
+import { isEtcdProbe } from "../core/probe-traits.ts";
 import type { Sample, SentinelWrite } from "../core/records/event.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
@@ -24,7 +25,6 @@ import { takeTurns } from "./turns.ts";
 const LEAD_MS = 50;
 /** Extra wait when stopping, on top of a sample's deadline. */
 const SETTLE_MS = 1000;
-const ETCD_WRITERS: ReadonlySet<string> = new Set(["etcd-write", "etcd-watch"]);
 
 /**
  * Samples until stopped, then waits for samples in flight and sends all results. A
@@ -61,8 +61,7 @@ export async function runSession(
   await using _ending = { [Symbol.asyncDispose]: () => endProbers(draft, rowProbers, send) };
   for (const prober of rowProbers) await prober?.begin?.(stop);
   await Promise.all([...opened.feeds.values()].map((feed) => feed.begin(stop)));
-  if (setup.sentinel !== null || draft.some(({ type }) => ETCD_WRITERS.has(type)))
-    await fence.open();
+  if (setup.sentinel !== null || draft.some(({ type }) => writesToEtcd(type))) await fence.open();
   const takeSample = (row: number, n: number): Promise<SampleCode> =>
     (rowProbers[row]?.sample(n) ?? Promise.resolve(SAMPLE.other)).catch((error: unknown) => {
       explain(row, errorText(error));
@@ -265,4 +264,8 @@ export function sessionError(error: unknown): FromWorker {
     line: errorText(error),
     cure: error instanceof FiredrillError ? error.cure : undefined,
   };
+}
+
+function writesToEtcd(type: string): boolean {
+  return isEtcdProbe(type) && probes.some(({ id, writes }) => id === type && writes !== undefined);
 }

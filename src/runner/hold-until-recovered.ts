@@ -4,6 +4,7 @@
 import type { ServiceRto } from "../core/objective.ts";
 import { hitsWorker } from "../core/plan.ts";
 import type { ProbeSpec } from "../core/probe.ts";
+import { isApiProbe } from "../core/probe-traits.ts";
 import { declaredProbe, isCustomerProbe } from "../core/records/customers.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { recordField } from "../core/records/recorded.ts";
@@ -115,7 +116,7 @@ function balancerTrialMs({ playbook, plan }: StepContext, { victims }: StepInten
   const servers = (plan.target.components ?? []).filter((name) => name.startsWith("apiserver"));
   const parts = new Set([...servers, ...plan.target.members.map(({ name }) => name)]);
   const probe = playbook.probes.find(
-    ({ type, params }) => type.startsWith("api-") && params["connection"] === "new",
+    ({ type, params }) => isApiProbe(type) && params["connection"] === "new",
   );
   if (probe === undefined || servers.length < 2 || !victims.some((name) => parts.has(name)))
     return 0;

@@ -6,6 +6,7 @@ import { defineDrill } from "../../src/core/drill.ts";
 import { duration, memberSelector, size } from "../../src/core/fields.ts";
 import type { Registry } from "../../src/core/playbook.ts";
 import { defineProbe } from "../../src/core/probe.ts";
+import { probeTraits } from "../../src/core/probe-traits.ts";
 
 const finding = async (): Promise<{ readonly ok: boolean; readonly observed: string }> => ({
   ok: true,
@@ -78,6 +79,7 @@ export const smallRegistry: Registry = {
       summary: "Writes a key.",
       needs: ["etcd"],
       rows: "per-member",
+      traits: probeTraits("etcd-write"),
       params: z.strictObject({ through: memberSelector().optional().describe("Which member.") }),
     }),
     defineProbe({
@@ -86,6 +88,7 @@ export const smallRegistry: Registry = {
       summary: "Gets a URL.",
       needs: [],
       rows: "single",
+      traits: probeTraits("http"),
       params: z.strictObject({
         url: z.string().describe("What to get."),
         timeout: duration().prefault("2s").describe("How long."),

@@ -1,15 +1,10 @@
 // Checks of the numbered rows that a probe writes to the user's own data.
+
+import { probeTraits } from "../probe-traits.ts";
 import type { FromMessage } from "../records/recorded.ts";
 
-const TYPES: ReadonlySet<string> = new Set([
-  "postgres-ledger",
-  "mysql-ledger",
-  "command-ledger",
-  "site-ledger",
-]);
-
 export function isDataLedgerProbe(type: string): boolean {
-  return TYPES.has(type);
+  return probeTraits(type).measures === "data";
 }
 
 export type Replication = "synchronous" | "semi-synchronous" | "asynchronous";

@@ -2,6 +2,7 @@
 import { isDataLedgerProbe } from "../data/data-ledger.ts";
 import { RUN_LABEL } from "../kube/client.ts";
 import type { KubeObject } from "../kube/objects.ts";
+import { probeTraits } from "../probe-traits.ts";
 import type { FromMessage } from "./recorded.ts";
 
 /** The probe that runs in a pod, on a schedule of its own. */
@@ -9,10 +10,8 @@ export const SERVICE_PROBE = "service";
 /** The probe that counts ready pods without sending them requests. */
 export const REPLICAS_PROBE = "workload-ready";
 
-const APPLICATION_TYPES: ReadonlySet<string> = new Set([SERVICE_PROBE, "http", "tcp", "command"]);
-
 export function isApplicationProbe(type: string): boolean {
-  return APPLICATION_TYPES.has(type);
+  return probeTraits(type).measures === "application";
 }
 
 /** Whether it measures what customers get: an application's answers, or its data. */
@@ -25,7 +24,7 @@ export function isCustomerProbe(type: string): boolean {
  * samples.
  */
 export function isSampledElsewhere(type: string): boolean {
-  return type === SERVICE_PROBE || type === "command";
+  return probeTraits(type).sampledBy === "feed";
 }
 
 /**

@@ -1,6 +1,7 @@
 // Actions of Firedrill or the team that end a fault, and whether the service was waiting for them.
 
 import { SAMPLE } from "../../core/probe.ts";
+import { isApiProbe } from "../../core/probe-traits.ts";
 import { isApplicationProbe } from "../../core/records/customers.ts";
 import type { Recoverer } from "../../core/records/record.ts";
 import { codesBetween } from "../series.ts";
@@ -63,7 +64,7 @@ function findFlickerEnd(
   const lastMs = failed.at(-1);
   if (lastMs === undefined) return -Infinity;
   // Behind a balancer, a short hold has room for only one or two failures of a dead backend.
-  const isBalanced = isApplicationProbe(series.type) || series.type.startsWith("api-");
+  const isBalanced = isApplicationProbe(series.type) || isApiProbe(series.type);
   const isBrief = !outages.some(
     (gap) =>
       gap.fromMs <= lastMs &&

@@ -1,6 +1,7 @@
 // The likely cause of a missed objective, or else where to look for it.
 
 import { countsRequests, isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
+import { isEtcdProbe } from "../../core/probe-traits.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { joinNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
@@ -60,7 +61,7 @@ function adviseWhereToLook(
   const worst =
     findWorstProbe(spec, evidence) ?? pickTimelines(evidence, spec.probes).timelines[0]?.series;
   if (worst === undefined) return say`Find the cause in the report, and fix it.`;
-  if (worst.type.startsWith("etcd-"))
+  if (isEtcdProbe(worst.type))
     return say`Read etcd's logs from the time of the fault, and check its election timeout and disks.`;
   const name = nameProbe(worst, evidence);
   return {

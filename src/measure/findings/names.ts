@@ -1,7 +1,8 @@
 // Short names and limits for the rows of a table, for readers who know neither ids nor "RTO".
 
 import { countsRequests, isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
-import { declaredProbe, REPLICAS_PROBE } from "../../core/records/customers.ts";
+import { probeTraits } from "../../core/probe-traits.ts";
+import { declaredProbe } from "../../core/records/customers.ts";
 import { formatCount } from "../../text/count.ts";
 import { abbreviateList, distinctTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -24,17 +25,6 @@ const RECOVERY_NAMES = {
   dataVerified: say`Time to verified data`,
   redundancyRestored: say`Reduced redundancy`,
   normalRestored: say`Time to normal`,
-};
-
-const TYPE_NAMES: Readonly<Record<string, Text>> = {
-  "api-read": "API",
-  "api-write": "API",
-  "etcd-read": say`etcd reads`,
-  "etcd-write": say`etcd writes`,
-  service: say`application{@subject}`,
-  "controller-reconcile": say`Kubernetes controllers`,
-  "watch-delivery": say`Kubernetes watches`,
-  [REPLICAS_PROBE]: say`some replicas`,
 };
 
 /** API probes share a name, except where one of them decided a result. */
@@ -71,7 +61,7 @@ export function nameProbe({ probe, type }: Series, { placed }: Evidence): Text {
   const asked = placed.find((each) => each.probe === probe)?.subject;
   return (
     asked ??
-    (Object.hasOwn(API_NAMES, probe) ? API_NAMES[probe] : TYPE_NAMES[type]) ??
+    (Object.hasOwn(API_NAMES, probe) ? API_NAMES[probe] : probeTraits(type).subject) ??
     declaredProbe(probe)
   );
 }
@@ -85,7 +75,7 @@ export function nameObjective(spec: ObjectiveSpec, evidence: Evidence): Text {
         ? pickTimelines(evidence, probes).timelines.map(({ series }, _index, all) =>
             all.length === 1
               ? nameProbe(series, evidence)
-              : (TYPE_NAMES[series.type] ?? declaredProbe(series.probe)),
+              : (probeTraits(series.type).subject ?? declaredProbe(series.probe)),
           )
         : [nameProbe(worst, evidence)];
     return names.length === 0 ? figure : say`${figure}: ${abbreviateList(distinctTexts(names), 2)}`;

@@ -3,6 +3,7 @@
 
 import { drilledPart } from "../../core/operations/index.ts";
 import { fencesNode } from "../../core/operations/nodes.ts";
+import { probeTraits } from "../../core/probe-traits.ts";
 import { isApplicationProbe } from "../../core/records/customers.ts";
 import type { ProbeRow } from "../../core/records/event.ts";
 import type { Eviction } from "../../core/records/eviction.ts";
@@ -90,7 +91,8 @@ function leaseWaits(
   rows: readonly ProbeRow[],
 ): readonly Wait[] {
   // etcd and the API answer without a scheduler or controller manager.
-  if (isStrict(collected) && rows.every(({ type }) => /^(etcd|api|watch)-/.test(type))) return [];
+  if (isStrict(collected) && rows.every(({ type }) => probeTraits(type).answeredBy !== undefined))
+    return [];
   return ["controller-manager", "scheduler"].flatMap((role) => {
     const [ms, retryMs = 0] = ["lease duration", "retry period"].map((name) =>
       settingMs(collected.facts, `${role.replace("-", " ")} ${name}`),

@@ -2,7 +2,8 @@
 
 import { type Acceptance, ETCD_STORE, type Harm, type SettledHarm } from "../../core/harm.ts";
 import { countsRequests, isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
-import { declaredProbe, REPLICAS_PROBE } from "../../core/records/customers.ts";
+import { isReplicasProbe } from "../../core/probe-traits.ts";
+import { declaredProbe } from "../../core/records/customers.ts";
 import { hasRule } from "../../core/records/rules.ts";
 import type { Text } from "../../text/say.ts";
 import type { Collected } from "../fold/collect.ts";
@@ -37,7 +38,7 @@ export function settleHarm(
   if (harm.lasts === true) return { ...harm, status: lastingHarmFails ? "failed" : "not-judged" };
   const isVictim =
     window?.takesPods === true &&
-    evidence.timelines.get(harm.subject)?.series.type === REPLICAS_PROBE;
+    isReplicasProbe(evidence.timelines.get(harm.subject)?.series.type ?? "");
   return { ...harm, status: isVictim ? "fault" : "not-judged" };
 }
 

@@ -12,6 +12,13 @@ export const apiRead: ProbeKind = defineProbe({
     "GETs the default namespace, without retries. A sample succeeds if the object is returned. By default this is a quorum read, which needs an etcd leader; `cached` reads only the API server's cache.",
   needs: ["kube"],
   rows: "per-server",
+  traits: {
+    measures: "api",
+    answeredBy: "api",
+    subject: "API",
+    label: say`Kubernetes API reads`,
+    explanation: say`reads from the Kubernetes API`,
+  },
   permissions: ({ as }) => [
     typeof as !== "string"
       ? { verbs: ["get"], on: "namespaces", name: "default", purpose: say`read the API` }

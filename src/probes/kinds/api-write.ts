@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { WRITE_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 import { connection } from "./connection.ts";
 import { through } from "./through.ts";
 
@@ -13,6 +14,13 @@ export const apiWrite: ProbeKind = defineProbe({
   needs: ["kube"],
   writes: 1,
   rows: "per-server",
+  traits: {
+    measures: "api",
+    answeredBy: "api",
+    subject: "API",
+    label: say`Kubernetes API writes`,
+    explanation: say`writes to the Kubernetes API`,
+  },
   permissions: () => [WRITE_CONFIGMAPS],
   params: z.strictObject({ through, connection }),
 });

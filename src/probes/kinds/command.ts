@@ -26,5 +26,6 @@ export const command: ProbeKind = defineProbe({
     "Runs k6 or any other program for the whole run, and counts the requests that it reports. A request succeeds if the program reports it as ok within the deadline.",
   needs: ["command"],
   rows: "single",
+  traits: { measures: "application", sampledBy: "feed" },
   params: commandParams,
 });

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { RECONCILE_DEPLOYMENTS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 
 /** Whether the controller manager does its work, rather than only holding its lease. */
 export const controllerReconcile: ProbeKind = defineProbe({
@@ -11,6 +12,12 @@ export const controllerReconcile: ProbeKind = defineProbe({
   needs: ["kube"],
   writes: 2,
   rows: "single",
+  traits: {
+    measures: "other",
+    subject: say`Kubernetes controllers`,
+    label: say`Kubernetes controllers`,
+    explanation: say`whether Kubernetes acts on changes`,
+  },
   permissions: () => RECONCILE_DEPLOYMENTS,
   params: z.strictObject({}),
 });

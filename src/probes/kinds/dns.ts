@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 
 /** A name that should resolve. */
 export const dns: ProbeKind = defineProbe({
@@ -9,6 +10,7 @@ export const dns: ProbeKind = defineProbe({
     "Resolves a name, bypassing this machine's caches. A sample succeeds if it returns at least one address.",
   needs: [],
   rows: "single",
+  traits: { measures: "other", label: say`DNS lookups` },
   params: z.strictObject({
     name: z.string().min(1).describe("The name to look up."),
     authoritative: z

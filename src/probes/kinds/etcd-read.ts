@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 
 export const etcdRead: ProbeKind = defineProbe({
   id: "etcd-read",
@@ -8,6 +9,13 @@ export const etcdRead: ProbeKind = defineProbe({
     "Reads one key through each member. By default the read is linearizable, which needs a quorum; a serializable read involves only that member.",
   needs: ["etcd"],
   rows: "per-member",
+  traits: {
+    measures: "other",
+    answeredBy: "etcd",
+    subject: say`etcd reads`,
+    label: say`etcd reads`,
+    explanation: say`reads from the cluster's database`,
+  },
   params: z.strictObject({
     serializable: z
       .boolean()

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 
 export const etcdWatch: ProbeKind = defineProbe({
   id: "etcd-watch",
@@ -9,5 +10,6 @@ export const etcdWatch: ProbeKind = defineProbe({
   needs: ["etcd"],
   writes: 1,
   rows: "per-member",
+  traits: { measures: "other", answeredBy: "etcd", label: say`etcd watches` },
   params: z.strictObject({}),
 });

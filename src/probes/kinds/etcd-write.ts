@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 
 export const etcdWrite: ProbeKind = defineProbe({
   id: "etcd-write",
@@ -9,5 +10,12 @@ export const etcdWrite: ProbeKind = defineProbe({
   needs: ["etcd"],
   writes: 1,
   rows: "per-member",
+  traits: {
+    measures: "other",
+    answeredBy: "etcd",
+    subject: say`etcd writes`,
+    label: say`etcd writes`,
+    explanation: say`writes to the cluster's database`,
+  },
   params: z.strictObject({}),
 });

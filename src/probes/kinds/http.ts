@@ -10,6 +10,7 @@ export const http: ProbeKind = defineProbe({
     "Sends a request from the machine that runs Firedrill, without following redirects. A sample succeeds if the response has the expected status and text.",
   needs: [],
   rows: "single",
+  traits: { measures: "application" },
   permissions: secretPermissions,
   params: z.strictObject({
     url: z.url({ protocol: /^https?$/ }).describe("The URL to request."),

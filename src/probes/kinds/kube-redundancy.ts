@@ -13,6 +13,11 @@ export const kubeRedundancy: ProbeKind = defineProbe({
     "Queries every API server, and watches leases, nodes and workloads. A sample succeeds if every API server is ready, the controller manager and scheduler leases are current, as many nodes are Ready as at the start, and every workload has its desired pods available. On OpenShift, also allow reading leases in openshift-kube-scheduler.",
   needs: ["kube"],
   rows: "single",
+  traits: {
+    measures: "redundancy",
+    label: say`Control plane, nodes and pods`,
+    explanation: say`red while a spare is missing, which is not an outage`,
+  },
   permissions: () => [
     { verbs: ["get"], on: "/readyz", purpose: say`see whether API servers are ready` },
     {

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 
 /** Checks a break-glass login. */
 export const kubeconfig: ProbeKind = defineProbe({
@@ -9,6 +10,7 @@ export const kubeconfig: ProbeKind = defineProbe({
     "Lists the API groups with the credentials from a kubeconfig. A sample succeeds if the API server accepts them.",
   needs: [],
   rows: "single",
+  traits: { measures: "other", label: say`Logins to the cluster` },
   params: z.strictObject({
     file: z
       .string()

@@ -28,6 +28,7 @@ export const podNetwork: ProbeKind = defineProbe({
     "Sends a GET through the API server's proxy, which connects directly to one of a Service's pods. A sample succeeds on status 200. Detects lost routes while nodes and pods still report ready.",
   needs: ["kube", "container"],
   rows: "per-server",
+  traits: { measures: "other", apiDetour: "proxy", label: say`Traffic between pods` },
   permissions: (params) => {
     const { namespace, name } = serviceProxyTarget(params);
     return [

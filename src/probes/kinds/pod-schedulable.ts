@@ -2,6 +2,7 @@ import { z } from "zod";
 import { SCHEDULE_PODS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { noNodeForCanaries } from "../../core/target/obstacles.ts";
+import { say } from "../../text/say.ts";
 
 /** Whether new pods find a node. */
 export const podSchedulable: ProbeKind = defineProbe({
@@ -12,6 +13,11 @@ export const podSchedulable: ProbeKind = defineProbe({
   needs: ["kube"],
   writes: 4,
   rows: "single",
+  traits: {
+    measures: "other",
+    label: say`Scheduling of new pods`,
+    explanation: say`whether new pods get a node`,
+  },
   permissions: () => SCHEDULE_PODS,
   obstacle: noNodeForCanaries,
   params: z.strictObject({}),

@@ -8,6 +8,7 @@ export const tcp: ProbeKind = defineProbe({
   summary: "Opens a TCP connection and closes it. A sample succeeds if the connection is accepted.",
   needs: [],
   rows: "single",
+  traits: { measures: "application" },
   params: z.strictObject({
     host: z.string().min(1).describe("Name or address to connect to."),
     port: z.number().int().min(1).max(65_535).describe("Port to connect to."),

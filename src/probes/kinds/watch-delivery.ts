@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { DELIVER_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 
 /** Clients that watch the Kubernetes API: controllers, kubelets, operators. */
 export const watchDelivery: ProbeKind = defineProbe({
@@ -11,6 +12,13 @@ export const watchDelivery: ProbeKind = defineProbe({
   needs: ["kube"],
   writes: 1,
   rows: "per-server",
+  traits: {
+    measures: "other",
+    answeredBy: "api",
+    subject: say`Kubernetes watches`,
+    label: say`Kubernetes watches`,
+    explanation: say`whether clients hear of changes`,
+  },
   permissions: () => DELIVER_CONFIGMAPS,
   params: z.strictObject({
     writer: z

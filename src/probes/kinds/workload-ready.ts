@@ -17,6 +17,12 @@ export const workloadReady: ProbeKind = defineProbe({
     "Watches Deployments, StatefulSets and DaemonSets, except the run's own. A sample succeeds if each selected workload has its desired pods available, and its controller has observed the latest spec. Without a namespace, a workload that is created during the run counts once it has been ready. It fails if nothing is selected, or if the API has been silent for longer than the deadline.",
   needs: ["kube"],
   rows: "single",
+  traits: {
+    measures: "replicas",
+    subject: say`some replicas`,
+    label: say`Workloads`,
+    explanation: say`whether the applications' replicas are ready`,
+  },
   permissions: (params) => {
     const { kinds, namespace } = workloadQuery(params);
     const purpose = say`check whether workloads have all of their replicas`;

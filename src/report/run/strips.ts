@@ -1,7 +1,8 @@
 // The live view under the progress: each probe's state in words, and a strip of the last seconds.
 
 import { SAMPLE } from "../../core/probe.ts";
-import { isSampledElsewhere, REPLICAS_PROBE } from "../../core/records/customers.ts";
+import { isReplicasProbe } from "../../core/probe-traits.ts";
+import { isSampledElsewhere } from "../../core/records/customers.ts";
 import type { ProbeRow, RunEvent, Sample } from "../../core/records/event.ts";
 import { type LiveOutages, liveOutages } from "../../measure/fold/live-outages.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
@@ -179,7 +180,7 @@ function describeState(
 ): Text {
   const { type, everyMs, deadlineMs } = row;
   const rounded = (ms: number): string => formatDuration(Math.max(100, Math.round(ms / 100) * 100));
-  const isReplicas = type === REPLICAS_PROBE;
+  const isReplicas = isReplicasProbe(type);
   const down = (ms: number): Text =>
     isReplicas ? say`too few replicas for ${rounded(ms)}` : say`down for ${rounded(ms)}`;
   if (latest.size === 0) return say`not sampled`;

@@ -1,10 +1,10 @@
 // The report's chart of the last minutes, and each probe's state in words.
 
 import { isLifeline } from "../../../core/probe.ts";
+import { isRedundancyProbe } from "../../../core/probe-traits.ts";
 import { isCustomerProbe } from "../../../core/records/customers.ts";
 import { foldRun } from "../../../measure/fold/fold.ts";
 import { printRecord } from "../../../measure/fold/print-record.ts";
-import { REDUNDANCY_TYPES } from "../../../measure/recovery.ts";
 import { type Markup, markup, NOTHING } from "../../../report/html/markup.ts";
 import { runSpan } from "../../../report/run/phases.ts";
 import { legend } from "../../../report/run/sections/picture.ts";
@@ -29,7 +29,7 @@ export function drawProbes(run: LiveRun, health: Markup): Markup {
         const where =
           isPartial && markup` · ${joinNames(failing.map((each) => namePlace(run, each)))}`;
         const state =
-          REDUNDANCY_TYPES.has(row.type) && downMs > 0
+          isRedundancyProbe(row.type) && downMs > 0
             ? say`not all healthy for ${formatDuration(Math.ceil(downMs / 1000) * 1000)}`
             : text;
         return markup`<p>${names.get(row.probe) ?? ""} · <b class="${downMs > 0 && "missed"}">${state}</b>${where}</p>`;

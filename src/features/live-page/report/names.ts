@@ -1,35 +1,13 @@
 // Probes and machines as people on a call would name them.
 import { KUBE_ROLES, type KubeRole } from "../../../core/kube/client.ts";
+import { probeTraits } from "../../../core/probe-traits.ts";
 import type { ProbeRow } from "../../../core/records/event.ts";
 import { classifyProbe } from "../../../measure/layers.ts";
 import { isClientProbe } from "../../../measure/recovery.ts";
 import { listNames } from "../../../text/lists.ts";
-import { say, type Text } from "../../../text/say.ts";
+import { messageText, say, type Text } from "../../../text/say.ts";
 import { findEvents, isConcealed, type LiveRun } from "./run.ts";
 
-const DATABASE_WRITES = say`Database writes`;
-/** A probe of any other type watches something of the team's, which its own name says best. */
-const PROBE_TEXT: Readonly<Record<string, Text>> = {
-  "api-read": say`Kubernetes API reads`,
-  "api-write": say`Kubernetes API writes`,
-  "controller-reconcile": say`Kubernetes controllers`,
-  dns: say`DNS lookups`,
-  "etcd-read": say`etcd reads`,
-  "etcd-redundancy": say`etcd members`,
-  "etcd-status": say`etcd status calls`,
-  "etcd-watch": say`etcd watches`,
-  "etcd-write": say`etcd writes`,
-  "kube-redundancy": say`Control plane, nodes and pods`,
-  kubeconfig: say`Logins to the cluster`,
-  "mysql-ledger": DATABASE_WRITES,
-  "pod-network": say`Traffic between pods`,
-  "pod-schedulable": say`Scheduling of new pods`,
-  "postgres-ledger": DATABASE_WRITES,
-  "site-ledger": DATABASE_WRITES,
-  "volume-ledger": say`Volume writes`,
-  "watch-delivery": say`Kubernetes watches`,
-  "workload-ready": say`Workloads`,
-};
 /** v2 supplies it beside "api-read", with the same type. */
 const API_CONNECT = "api-connect";
 
@@ -55,11 +33,15 @@ export function probeNames(run: LiveRun): ReadonlyMap<string, Text> {
 
 function nameProbe({ probe, type }: ProbeRow, rows: readonly ProbeRow[]): Text {
   const [id = probe, ...places] = probe.split("@");
-  const known = PROBE_TEXT[type];
+  const known = probeTraits(type).label;
+  // A probe without a label watches something of the team's, which its own name says best.
   if (known === undefined) return places.length === 0 ? id : say`${id} (${listNames(places)})`;
   if (probe === API_CONNECT) return say`New connections to the Kubernetes API`;
   const hasTwin = rows.some(
-    (row) => PROBE_TEXT[row.type] === known && row.probe !== probe && row.probe !== API_CONNECT,
+    (row) =>
+      messageText(probeTraits(row.type).label ?? "") === messageText(known) &&
+      row.probe !== probe &&
+      row.probe !== API_CONNECT,
   );
   return hasTwin && probe !== type ? say`${known} (${probe})` : known;
 }

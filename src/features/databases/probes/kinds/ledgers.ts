@@ -1,6 +1,7 @@
 // Probes that write numbered rows to the user's own data.
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../../../core/probe.ts";
+import { say } from "../../../../text/say.ts";
 import { databaseFields, databasePermissions, serviceName } from "../../core/database.ts";
 
 const COUNTS =
@@ -44,6 +45,7 @@ const sqlLedger = (id: string, product: string): ProbeKind =>
     summary: `Inserts numbered rows into a table of its own, as an application would, and drops the table afterwards. ${COUNTS}`,
     needs: [],
     rows: "single",
+    traits: { measures: "data", apiDetour: "port-forward", label: say`Database writes` },
     writes: 1,
     permissions: (raw) => {
       const params = sqlLedgerParams.parse(raw);
@@ -79,6 +81,7 @@ export const commandLedger: ProbeKind = defineProbe({
   summary: `Runs your program to store one number at a time in a queue, a bucket or any database. ${COUNTS}`,
   needs: ["command"],
   rows: "single",
+  traits: { measures: "data" },
   writes: 1,
   params: commandLedgerParams,
 });

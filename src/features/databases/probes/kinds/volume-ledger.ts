@@ -16,6 +16,7 @@ export const volumeLedger: ProbeKind = defineProbe({
     "Starts a one-pod StatefulSet in the run's own namespace, which writes and syncs five numbered lines a second to a volume. A sample succeeds if a new line is synced before its deadline. Shows how long a lost node makes your data unavailable. The volume-intact assertion checks the lines. A run can have only one such probe.",
   needs: ["kube", "container"],
   rows: "single",
+  traits: { measures: "other", label: say`Volume writes` },
   obstacle: noNodeForCanaries,
   permissions: () => [
     {

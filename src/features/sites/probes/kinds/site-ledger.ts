@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { duration } from "../../../../core/fields.ts";
 import { defineProbe, type ProbeKind } from "../../../../core/probe.ts";
+import { say } from "../../../../text/say.ts";
 import { databaseFields, databasePermissions } from "../../../databases/core/database.ts";
 import { sqlLedgerParams } from "../../../databases/probes/kinds/ledgers.ts";
 import { SITE_LEDGER } from "../../core/records.ts";
@@ -27,6 +28,7 @@ export const siteLedger: ProbeKind = defineProbe({
     "Tries to write numbered rows directly to each site, and continuously reads both back. A sample succeeds if a site acknowledges the write. Shows which site is the writer, which is the standby, and which rows a failover loses.",
   needs: ["sites"],
   rows: "single",
+  traits: { measures: "data", sampledBy: "runner", label: say`Database writes` },
   writes: 1,
   permissions: (raw) =>
     [raw, ...Object.values((raw as SiteLedgerParams).at)].flatMap(databasePermissions),
