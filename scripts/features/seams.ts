@@ -19,6 +19,8 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   timeline: ["TimelineSource", "report/run/timeline-source.ts"],
   formats: ["RunFormat", "evidence/run-format.ts"],
   verifiers: ["Verifier", "evidence/verify/verifier.ts"],
+  "progress-lines": null,
+  "plan-notes": ["PlanNotes", "report/plan-notes.ts"],
 
   // Commands and the library.
 };

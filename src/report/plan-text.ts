@@ -7,7 +7,7 @@ import type { AtRisk } from "../core/target/at-risk.ts";
 import { MAX_SILENCE_MS } from "../core/target/heartbeat.ts";
 import type { Need } from "../core/target/need.ts";
 import type { TargetFacts } from "../core/target/target.ts";
-import { plannedLines } from "../features/predictions/report/text.ts";
+import { featurePlanNotes } from "../features/joined/plan-notes.ts";
 import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { groupBy } from "../util/group-by.ts";
@@ -16,6 +16,7 @@ import { redact } from "../util/redact.ts";
 import { shortCommand } from "./columns.ts";
 import { formatInstant } from "./format.ts";
 import { oneLine, plainText } from "./html/escape.ts";
+import type { PlanNotes } from "./plan-notes.ts";
 import { textTable } from "./text-table.ts";
 
 /**
@@ -96,12 +97,11 @@ export function renderApprovable(plan: Plan, digest: string, origin: PlanOrigin 
             runbookDoubts: _doubts,
             runbookTitles: _titles,
             stands: _stands,
-            prediction: _prediction,
             autoUndo: _autoUndo,
             ...step
           },
           index,
-        ) => renderStep(step, index, (command) => command),
+        ) => renderStep(step, index, (command) => command, []),
       ),
       ...renderCleanup(plan),
       ...renderDefaults(signed),
@@ -173,9 +173,13 @@ function renderGoal({ goal, maxHoldMs, deadlineMs }: PlannedStep): readonly stri
 
 function renderUnsigned(plan: Plan): readonly string[] {
   const lines = [
-    ...plan.steps.flatMap(({ notes = [], runbookDoubts = [], prediction }, index) => [
-      ...[...notes, ...runbookDoubts].map((note) => `Step ${index + 1}: ${note}`),
-      ...plannedLines(prediction).map((line) => `Step ${index + 1}, predicted: ${line}`),
+    ...plan.steps.flatMap((step, index) => [
+      ...[...(step.notes ?? []), ...(step.runbookDoubts ?? [])].map(
+        (note) => `Step ${index + 1}: ${note}`,
+      ),
+      ...featurePlanNotes.flatMap(({ label, ofStep }) =>
+        ofStep(step).map((line) => `Step ${index + 1}, ${label}: ${line}`),
+      ),
     ]),
     ...renderPrograms(plan),
   ].map((line) => oneLine(line));
@@ -251,6 +255,7 @@ export function renderStep(
   step: PlannedStep,
   index: number,
   shorten: (command: string) => string,
+  unsigned: readonly PlanNotes[] = featurePlanNotes,
 ): readonly string[] {
   const list = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [`   ${title}:`, ...lines.map((line) => `     ${shorten(line)}`)];
@@ -273,12 +278,14 @@ export function renderStep(
     ...renderAutoUndo(step),
     ...list("current state (not part of the digest)", step.notes ?? []),
     ...renderAtRisk(step.stands ?? []),
-    ...(step.prediction === undefined
-      ? []
-      : ["   predicted, not tested (not part of the digest):"]),
-    ...plannedLines(step.prediction).map((line) => `     ${line}`),
+    ...unsigned.flatMap(({ heading, ofStep }) => renderNotes(heading, ofStep(step))),
     "",
   ];
+}
+
+function renderNotes(heading: string, lines: readonly string[]): readonly string[] {
+  if (lines.length === 0) return [];
+  return [`   ${heading} (not part of the digest):`, ...lines.map((line) => `     ${line}`)];
 }
 
 function describeHold({ heals, rise, holdMs }: PlannedStep): string {

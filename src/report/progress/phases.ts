@@ -3,7 +3,7 @@
 import type { PlannedStep } from "../../core/plan.ts";
 import { isRawMeasurement, type RunEvent, type StepIntent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
-import { isRunbookEvent } from "../../features/runbooks/measure/facts.ts";
+import { featureProgressLines } from "../../features/joined/progress-lines.ts";
 import { withoutComponents } from "../../measure/fold/fault-text.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
 import { storedEnglish } from "../../text/layout.ts";
@@ -11,6 +11,7 @@ import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { ProgressLine } from "./line.ts";
+import type { ProgressSource } from "./progress-source.ts";
 
 export interface Phases {
   /** Returns the title of the phase that this event begins, or null. */
@@ -102,7 +103,8 @@ function findRepairTitle({ type, data }: RunEvent, events: readonly RunEvent[]):
 export function isNeeded(event: RunEvent, { kind }: ProgressLine): boolean {
   const { type, data } = event;
   if (type === "guard.checked" && data.guard === "approval") return true;
-  if (kind === "bad" || isRunbookEvent(event) || ["remark", "alarm.seen", "note"].includes(type))
+  if (featureProgressLines.some((source: ProgressSource) => source.isNeeded?.(event) === true))
     return true;
+  if (kind === "bad" || ["remark", "alarm.seen", "note"].includes(type)) return true;
   return kind === "warn" && !["observed", "stalled", "data.checked"].includes(type);
 }

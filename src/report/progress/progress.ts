@@ -1,16 +1,12 @@
 // Progress messages for a run, one sentence per event, shared by terminal and log output.
 
 import { recordedLimits } from "../../core/limits.ts";
-import { hasUnknownEffect } from "../../core/operations/custom.ts";
-import { describeKept, wasNotNeeded } from "../../core/operations/results.ts";
 import type { AlarmSeen } from "../../core/records/alarm.ts";
 import { declaredProbe } from "../../core/records/customers.ts";
 import type { EventOf, EventType, RunEvent } from "../../core/records/event.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { harmfulResidue } from "../../core/target/target.ts";
-import { readInspection } from "../../features/backups/core/inspection.ts";
-import { runbookLine } from "../../features/runbooks/report/progress.ts";
-import { ROLE_TEXT } from "../../features/sites/measure/words.ts";
+import { featureProgressLines } from "../../features/joined/progress-lines.ts";
 import { REACHED_TEXT } from "../../measure/detection.ts";
 import { dataLedgerFinding } from "../../measure/ledgers.ts";
 import { storedEnglish } from "../../text/layout.ts";
@@ -19,9 +15,10 @@ import { counted, type Language, messageText, say, type Text } from "../../text/
 import { formatDuration } from "../../util/duration.ts";
 import { shortCommand } from "../columns.ts";
 import { guardName } from "../format.ts";
-import { plainText } from "../html/escape.ts";
-import { ACT_TEXT } from "../terms.ts";
+import { oneLine, plainText } from "../html/escape.ts";
+import { actLine } from "./act-line.ts";
 import type { ProgressLine } from "./line.ts";
+import type { Describe, EventLines, ProgressSource, Shorten } from "./progress-source.ts";
 
 const OBSERVED_TEXT = {
   dataVerified: (detail: Text) => say`data checked: ${detail}`,
@@ -60,22 +57,24 @@ export function progressLine(
   return made === null ? null : { ...made, text: plainText(messageText(made.text, language)) };
 }
 
-type Shorten = (command: string) => string;
-
-type Describe<T extends EventType> = (
-  event: EventOf<T>,
-  shorten: Shorten,
-) => ProgressLine<Text> | null;
-
 function describeEvent<T extends EventType>(
   event: EventOf<T>,
   shorten: Shorten,
 ): ProgressLine<Text> | null {
-  return EVENT_LINES[event.type]?.(event, shorten) ?? null;
+  for (const table of TABLES) {
+    const line = table[event.type]?.(event, shorten) ?? null;
+    if (line !== null) return line;
+  }
+  return null;
 }
 
+type DescribedBy<Source> = Source extends { readonly lines: infer Lines } ? keyof Lines : never;
+
+/** A feature's event belongs in its `adds/progress-lines.ts`, which takes it out of this type. */
+type RemainingEvent = Exclude<EventType, DescribedBy<(typeof featureProgressLines)[number]>>;
+
 /** Null for events that are never shown live. */
-const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
+const EVENT_LINES: { readonly [T in RemainingEvent]: Describe<T> | null } = {
   "run.started": ({ data }) => ({
     kind: "phase",
     text: say`run ${data.run} (seed ${String(data.seed)})`,
@@ -118,30 +117,10 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
           : say`undo recorded: ${operations}, on ${listNames(victims)}`,
     };
   },
-  act: ({ data }, shorten) => {
-    const { phase, exact, tookMs, evidence, ok, op } = data;
-    // Shortening could change what a user's own command seems to do.
-    const command = hasUnknownEffect(op) ? exact : shorten(exact);
-    const action =
-      phase === "break" && readInspection(evidence) !== null ? say`run` : ACT_TEXT[phase];
-    if (ok && wasNotNeeded(evidence))
-      return { kind: "detail", text: say`${action}: not needed, so skipped: ${command}` };
-    const kept = describeKept(data);
-    if (kept !== null) return { kind: "warn", text: say`${action}: ${kept}` };
-    if (ok) return { kind: "detail", text: say`${action}: ${command} (${formatDuration(tookMs)})` };
-    const why =
-      typeof evidence === "string"
-        ? recordedText(evidence, data.message)
-        : JSON.stringify(evidence);
-    return {
-      kind: "bad",
-      text: say`${ACT_TEXT[phase]} failed: ${why} (${command})`,
-    };
-  },
+  act: ({ data }, shorten) => actLine(data, shorten),
   "effect.checked": ({ data }) => {
     const { proved, failed } = data;
     const because = recordedText(data.because, data.message);
-    if (data.backup !== undefined) return { kind: proved ? "good" : "warn", text: because };
     if (proved) return { kind: "good", text: say`effect proved: ${because}` };
     return {
       kind: "warn",
@@ -149,7 +128,6 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
         failed === true ? say`NOT accomplished: ${because}` : say`effect NOT proved: ${because}`,
     };
   },
-  "site.seen": ({ data }) => ({ kind: "detail", text: say`${data.site}: ${ROLE_TEXT[data.role]}` }),
   "step.held": ({ data }) => ({
     kind: data.proved ? "good" : "warn",
     text: recordedText(data.because, data.message),
@@ -247,23 +225,12 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
     kind: "warn",
     text: say`no request is sent to your application: ${recordedText(data.why, data.message)}`,
   }),
-  "runbook.started": runbookLine,
-  "runbook.asked": runbookLine,
-  "runbook.answered": runbookLine,
-  "runbook.corrected": runbookLine,
-  "runbook.doubted": runbookLine,
-  "runbook.assessed": runbookLine,
-  "runbook.ran": runbookLine,
-  "runbook.fragile": runbookLine,
-  "runbook.health": runbookLine,
-  "runbook.ended": runbookLine,
-  remark: runbookLine,
-  "site.answered": null,
-  "site.checked": null,
-  "site.continued": null,
-  "site.lost": null,
-  "site.needed": null,
-  "site.remark": null,
+  remark: ({ data }) => ({
+    kind: "phase",
+    text: oneLine(
+      data.kind === "note" ? say`${data.by}: ${data.text}` : say`${data.by} decided: ${data.text}`,
+    ),
+  }),
   "plan.resolved": null,
   "approval.used": null,
   "cpu.pressure": null,
@@ -282,11 +249,16 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
   "step.cleaned": null,
   "step.finished": null,
   "run.finished": null,
-  "workload.watched": null,
-  "prediction.made": null,
-  "replicas.counted": null,
   "run.sealed": null,
 };
+
+const TABLES: readonly EventLines[] = [
+  ...featureProgressLines.flatMap(({ overrides = {}, lines = {} }: ProgressSource) => [
+    overrides,
+    lines,
+  ]),
+  EVENT_LINES,
+];
 
 function alarmLine({ alert, stage, by, why, isLast }: AlarmSeen): ProgressLine<Text> | null {
   if (isLast === true) return null;

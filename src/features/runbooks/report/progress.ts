@@ -24,12 +24,15 @@ const ANSWER_TEXT = {
   failed: say`failed{@call}`,
 };
 
-export function runbookLine(event: RunbookEvent): ProgressLine<Text> {
+export function runbookLine(event: Exclude<RunbookEvent, { type: "remark" }>): ProgressLine<Text> {
   const { kind, text } = describeEvent(event);
   return { kind, text: oneLine(text) };
 }
 
-function describeEvent({ type, data }: RunbookEvent): ProgressLine<Text> {
+function describeEvent({
+  type,
+  data,
+}: Exclude<RunbookEvent, { type: "remark" }>): ProgressLine<Text> {
   switch (type) {
     case "runbook.started":
       return {
@@ -69,14 +72,6 @@ function describeEvent({ type, data }: RunbookEvent): ProgressLine<Text> {
       return { kind: "warn", text: recordedText(data.what, data.message) };
     case "runbook.ended":
       return endLine(data);
-    case "remark":
-      return {
-        kind: "phase",
-        text:
-          data.kind === "note"
-            ? say`${data.by}: ${data.text}`
-            : say`${data.by} decided: ${data.text}`,
-      };
   }
 }
 

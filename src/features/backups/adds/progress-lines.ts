@@ -1,0 +1,21 @@
+import { recordedText } from "../../../core/records/recorded.ts";
+import { actLine } from "../../../report/progress/act-line.ts";
+import type { ProgressSource } from "../../../report/progress/progress-source.ts";
+import { say } from "../../../text/say.ts";
+import { readInspection } from "../core/inspection.ts";
+
+export const progressLines = [
+  {
+    // A rehearsal breaks nothing, so its lines speak of no fault or effect.
+    overrides: {
+      act: ({ data }, shorten) =>
+        data.phase === "break" && readInspection(data.evidence) !== null
+          ? actLine(data, shorten, say`run`)
+          : null,
+      "effect.checked": ({ data }) =>
+        data.backup === undefined
+          ? null
+          : { kind: data.proved ? "good" : "warn", text: recordedText(data.because, data.message) },
+    },
+  },
+] satisfies readonly ProgressSource[];

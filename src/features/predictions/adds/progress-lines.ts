@@ -1,0 +1,5 @@
+import type { ProgressSource } from "../../../report/progress/progress-source.ts";
+
+export const progressLines = [
+  { lines: { "prediction.made": null, "replicas.counted": null } },
+] satisfies readonly ProgressSource[];

@@ -1,0 +1,31 @@
+import { hasUnknownEffect } from "../../core/operations/custom.ts";
+import { describeKept, wasNotNeeded } from "../../core/operations/results.ts";
+import type { EventData } from "../../core/records/event.ts";
+import { recordedText } from "../../core/records/recorded.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { ACT_TEXT } from "../terms.ts";
+import type { ProgressLine } from "./line.ts";
+import type { Shorten } from "./progress-source.ts";
+
+/** `action` names an act that succeeded. */
+export function actLine(
+  data: EventData<"act">,
+  shorten: Shorten,
+  action: Text = ACT_TEXT[data.phase],
+): ProgressLine<Text> {
+  const { phase, exact, tookMs, evidence, ok, op } = data;
+  // Shortening could change what a user's own command seems to do.
+  const command = hasUnknownEffect(op) ? exact : shorten(exact);
+  if (ok && wasNotNeeded(evidence))
+    return { kind: "detail", text: say`${action}: not needed, so skipped: ${command}` };
+  const kept = describeKept(data);
+  if (kept !== null) return { kind: "warn", text: say`${action}: ${kept}` };
+  if (ok) return { kind: "detail", text: say`${action}: ${command} (${formatDuration(tookMs)})` };
+  const why =
+    typeof evidence === "string" ? recordedText(evidence, data.message) : JSON.stringify(evidence);
+  return {
+    kind: "bad",
+    text: say`${ACT_TEXT[phase]} failed: ${why} (${command})`,
+  };
+}
