@@ -23,4 +23,12 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   "plan-notes": ["PlanNotes", "report/plan-notes.ts"],
 
   // Commands and the library.
+  "result-parts": ["ResultPart", "api/result-part.ts"],
+  "report-stores": ["ReportStore", "app/report-store.ts"],
+  "run-views": ["RunView", "cli/print/run-view.ts"],
+  "suite-runners": ["SuiteRunner", "cli/run/suite-runner.ts"],
+  "run-extensions": ["RunExtension", "cli/run/run-extension.ts"],
+  "plan-parts": ["PlanPart", "app/plan/plan-part.ts"],
+  "run-preparers": ["RunPreparer", "app/run/run-preparer.ts"],
+  "playbook-loaders": ["PlaybookLoader", "app/playbooks/playbook-loader.ts"],
 };

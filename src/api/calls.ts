@@ -8,6 +8,8 @@ import { type LoadedPlaybook, readNamedPlaybooks } from "../app/playbooks/load-p
 import { validateFiles, validatePlaybooks } from "../app/playbooks/validate.ts";
 import { recover as recoverRuns } from "../app/recover/recover.ts";
 import { loadRegistry } from "../app/registry.ts";
+import type { ReportStore, Uploaded } from "../app/report-store.ts";
+import { requireBuiltIn } from "../app/require-built-in.ts";
 import { loadApproval } from "../app/run/approval.ts";
 import { resolveReportsDir } from "../app/run/resolve-reports-dir.ts";
 import { NO_OVERRIDES, type RunDone, runMany, runsExit, worstExit } from "../app/run/run-many.ts";
@@ -18,11 +20,8 @@ import { resolveRunFolder, verifyEvidence } from "../app/verify/verify.ts";
 import { createError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { historyName } from "../core/records/subject.ts";
-import { openBucket } from "../features/buckets/clients/bucket.ts";
-import { gateOption, toComparison } from "../features/gate/api/gate.ts";
-import { gateRuns, type SavedComparison } from "../features/gate/app/gate-runs.ts";
-import { readFromBucket } from "../features/offsite/app/read-from-bucket.ts";
-import { writeToBucket } from "../features/offsite/app/write-to-bucket.ts";
+import { featureReportStores } from "../features/joined/report-stores.ts";
+import { featureResultParts } from "../features/joined/result-parts.ts";
 import { renderProblems } from "../playbook/render-problem.ts";
 import { toDeploySpec } from "../playbook/schema/deploy.ts";
 import { targetText } from "../targets/index.ts";
@@ -31,12 +30,14 @@ import { isBucket, RUN_ADDRESS } from "../util/files/bucket-address.ts";
 import { freshSeed } from "../util/random.ts";
 import { redact, redactDeep } from "../util/redact.ts";
 import { OPTIONS, readOptions } from "./options.ts";
+import type { ComparedRuns } from "./result-part.ts";
 import type * as Api from "./types.ts";
 
 export const calls = { validate, plan, run, recover, verify };
 
 const toEnglish = (text: Text): string => redact(messageText(text));
 const ignore = (): void => undefined;
+const requireStore = (): ReportStore => requireBuiltIn(featureReportStores, "reports: BUCKET");
 
 async function validate(io: Io, given: object): Promise<Api.ValidateResult> {
   const { playbook, set } = readOptions(OPTIONS.validate, given);
@@ -85,6 +86,7 @@ async function plan(io: Io, given: object): Promise<Api.PlanResult> {
 }
 
 async function run(io: Io, given: object): Promise<Api.RunResult> {
+  const options = readOptions(OPTIONS.run, given);
   const {
     plan: planFile,
     reports = io.env["FIREDRILL_REPORTS"],
@@ -92,11 +94,11 @@ async function run(io: Io, given: object): Promise<Api.RunResult> {
     operator,
     retry,
     repeat,
-    ...options
-  } = readOptions(OPTIONS.run, given);
-  const gate = gateOption(io, options);
+  } = options;
+  const comparers = featureResultParts.map((each) => each.prepareComparison?.(io, options));
+  const compare = options.compare === undefined ? null : requireBuiltIn(comparers, "compare");
   const saved = planFile === undefined ? undefined : readPlanFile(io, planFile);
-  if (saved !== undefined && "exercise" in saved) throw severalPlaybooks(planFile ?? "");
+  if (saved !== undefined && "plans" in saved) throw severalPlaybooks(planFile ?? "");
   const target = resolveTarget(options);
   const loaded = {
     playbooks:
@@ -119,38 +121,34 @@ async function run(io: Io, given: object): Promise<Api.RunResult> {
     repeat,
     language: ENGLISH,
   };
-  using bucket = isBucket(reports) ? openBucket(reports, io.env) : null;
+
   const named = namedTarget(target);
   const cluster = named && historyName(targetText(named));
-  let unsent = null as string | null;
-  const onUnsent = ({ message }: { readonly message: string }): void => {
-    unsent = message;
+  const runIn = async (inner: Io, reportsDir: string): Promise<Ran> => {
+    const done = await runMany(inner, { ...asked, reportsDir });
+    return { done, compared: compare && (await compare(inner, done, reportsDir)) };
   };
-  const runIn = async (inner: Io, reportsDir: string) => {
-    const ran = await runMany(inner, { ...asked, reportsDir });
-    const output = { reportsDir, language: ENGLISH };
-    return { done: ran, gated: gate && (await gateRuns(inner, ran, gate, output)) };
-  };
-  const { done, gated } = await (bucket === null
-    ? runIn(io, resolveReportsDir(io, reports))
-    : writeToBucket(io, bucket, { cluster, onUnsent }, (inner, { reportsDir }) =>
-        runIn(inner, reportsDir),
-      ));
-  return toRunResult(done, gated, { bucketUrl: unsent === null ? bucket?.url : undefined, unsent });
+  if (isBucket(reports))
+    return toRunResult(await requireStore().write(io, reports, cluster, runIn));
+  const result = await runIn(io, resolveReportsDir(io, reports));
+  return toRunResult({ result, bucketUrl: undefined, unsent: null });
 }
 
-/** `bucketUrl` is where the reports were uploaded, if anywhere. */
-function toRunResult(
-  done: readonly RunDone[],
-  gated: SavedComparison | null,
-  { bucketUrl, unsent }: { readonly bucketUrl: string | undefined; readonly unsent: string | null },
-): Api.RunResult {
+interface Ran {
+  readonly done: readonly RunDone[];
+  readonly compared: ComparedRuns | null;
+}
+
+function toRunResult({ result, bucketUrl, unsent }: Uploaded<Ran>): Api.RunResult {
+  const { done, compared } = result;
   const worst = done.findLast((each) => each.exitCode === runsExit(done));
   if (worst === undefined) throw new Error("a playbook ran without a result");
   const { runId: id, outcome, reasons, record, dir } = worst;
-  const exitCode = worstExit([worst.exitCode, gated?.exitCode ?? EXIT.passed]);
-  const comparison = gated && toComparison(gated, bucketUrl);
-  const workloads = done.filter(({ isRetried }) => isRetried !== true).flatMap(listWorkloads);
+  const exitCode = worstExit([worst.exitCode, compared?.exitCode ?? EXIT.passed]);
+  const comparison = compared === null ? null : compared.describe(bucketUrl);
+  const workloads = done
+    .filter(({ isRetried }) => isRetried !== true)
+    .flatMap((each) => featureResultParts.flatMap((part) => part.listWorkloads?.(each) ?? []));
   const summary = record?.verdict ?? reasons.join("; ");
   return {
     ok: exitCode === EXIT.passed,
@@ -172,16 +170,6 @@ function toRunResult(
     ...(workloads.length > 0 && { workloads }),
     ...(comparison !== null && { comparison }),
   };
-}
-
-function listWorkloads({ playbook, record }: RunDone): readonly Api.WorkloadResult[] {
-  return (record?.workloads ?? []).map(({ name, verdict, measured, causes }) => ({
-    playbook: playbook.name,
-    name,
-    verdict,
-    measured,
-    causes: causes.map(({ id, text, patch }) => ({ id, text, patch })),
-  }));
 }
 
 async function recover(io: Io, given: object): Promise<Api.RecoverResult> {
@@ -236,10 +224,10 @@ async function verify(io: Io, given: object): Promise<Api.VerifyResult> {
   };
   const verifyIn = (inner: Io, dir: string): ReturnType<typeof verifyEvidence> =>
     verifyEvidence(inner, resolveRunFolder(inner, id, dir), asked);
-  using bucket = isBucket(reports) ? openBucket(reports, io.env) : null;
-  const found = await (bucket === null
-    ? verifyIn(io, resolveReportsDir(io, reports))
-    : readFromBucket(io, bucket, { runs: [id] }, verifyIn));
+
+  const found = await (isBucket(reports)
+    ? requireStore().read(io, reports, id, verifyIn)
+    : verifyIn(io, resolveReportsDir(io, reports)));
   return {
     ok: found.ok,
     problem: found.firstProblem === null ? null : toEnglish(found.firstProblem),

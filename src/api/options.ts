@@ -1,8 +1,8 @@
 // The options of API calls. Unknown ones are errors: with a misspelt `target`, a drill would pass
 // on a disposable cluster instead.
 import { z } from "zod";
+import { BASELINE_RUNS } from "../app/baseline-runs.ts";
 import { createError } from "../core/errors.ts";
-import { BASELINE_RUNS } from "../features/gate/app/compare.ts";
 import { deployFields } from "../playbook/schema/deploy.ts";
 import { say } from "../text/say.ts";
 

@@ -1,5 +1,4 @@
 import { createError } from "../core/errors.ts";
-import type { ClusterSchedule } from "../features/audit/report/history/history.ts";
 import type { Progress } from "../report/progress/progress.ts";
 import type { OffsiteCopy } from "../runner/offsite.ts";
 import { say } from "../text/say.ts";
@@ -46,11 +45,13 @@ export interface Io {
   /** Aborts at the first Ctrl-C, SIGTERM or SIGHUP. */
   readonly interrupted: AbortSignal;
   /** Set while the reports folder is backed by a bucket. */
-  readonly bucket?: {
-    readonly offsite?: OffsiteCopy;
-    readonly summariesOnly?: boolean;
-    readonly readSchedule?: () => Promise<ClusterSchedule>;
-  };
+  readonly bucket?: BackingBucket;
+}
+
+/** Features add members by declaration merging. */
+export interface BackingBucket {
+  readonly offsite?: OffsiteCopy;
+  readonly summariesOnly?: boolean;
 }
 
 export function emit(io: Io, event: AppEvent): void {

@@ -2,7 +2,6 @@
 
 import type { Io } from "../app/io.ts";
 import type { Invocation } from "../core/records/invocation.ts";
-import { GATE_FLAGS } from "../features/gate/cli/gate-flags.ts";
 import type { ParsedOptions } from "./command.ts";
 
 /** They don't change the drill, or a repeat needs new ones. */
@@ -16,8 +15,6 @@ const OMITTED = new Set([
   "approval",
   "repeat",
   "retry",
-  "compare",
-  ...GATE_FLAGS,
 ]);
 
 /** Only these keep their values. Any other may hold a secret, as --helm-set and --fetch do. */
@@ -59,12 +56,13 @@ export function describeInvocation(
   command: Invocation["command"],
   { inOrder }: Pick<ParsedOptions, "inOrder">,
   { bucket }: Pick<Io, "bucket">,
+  alsoOmitted: readonly string[] = [],
 ): Omit<Invocation, "set"> {
   // With a bucket, --reports has been replaced by a temporary folder.
   const isRecorded = (flag: string): boolean =>
     RECORDED.has(flag) && (flag !== "reports" || bucket === undefined);
   const flags = inOrder
-    .filter(({ flag }) => !OMITTED.has(flag))
+    .filter(({ flag }) => !OMITTED.has(flag) && !alsoOmitted.includes(flag))
     .map(({ flag, value }) => [flag, value === "" || isRecorded(flag) ? value : "…"] as const);
   return { command, flags };
 }

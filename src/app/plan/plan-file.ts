@@ -4,14 +4,8 @@ import { createError } from "../../core/errors.ts";
 import { DIGEST_VERSION, type Plan } from "../../core/plan.ts";
 import { approvalTarget, type PlanOrigin } from "../../core/records/approval.ts";
 import type { Target } from "../../core/target/target.ts";
-import {
-  type ExercisePlan,
-  isExercisePlan,
-} from "../../features/exercises/core/records/exercise.ts";
-import { computeDigests } from "../../features/exercises/runner/compute-digests.ts";
-import { predictedLossShape } from "../../features/predictions/core/records.ts";
+import { featurePlanParts } from "../../features/joined/plan-parts.ts";
 import { planDigest } from "../../runner/plan/digest.ts";
-import { exerciseDigest } from "../../runner/plan/rule.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
@@ -19,6 +13,7 @@ import { decodeText } from "../../util/files/decode-text.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { hasSecretValue } from "../../util/redact.ts";
 import { emit, type Io } from "../io.ts";
+import type { SavedSuite } from "./plan-part.ts";
 
 /** Writes a plan with its digest, to be read by people and by `run --plan`. */
 export function writePlanFile(
@@ -33,20 +28,11 @@ export function writePlanFile(
     plannedBy: io.user,
     plannedAt: wallNow().toISOString(),
   };
-  save(io, file, { firedrill: "plan/v1", digest, origin, plan });
-}
-
-export function writeExercisePlan(
-  io: Io,
-  file: string,
-  exercise: ExercisePlan,
-  digest: string,
-): void {
-  save(io, file, { firedrill: "exercise-plan/v1", digest, exercise });
+  savePlanFile(io, file, { firedrill: "plan/v1", digest, origin, plan });
 }
 
 /** A plan can't be redacted, because it must run exactly as approved. */
-function save(io: Io, file: string, saved: object): void {
+export function savePlanFile(io: Io, file: string, saved: object): void {
   const hasSecret = hasSecretValue(saved);
   writeFileAtomic(
     resolve(io.cwd, file),
@@ -64,13 +50,8 @@ export interface SavedPlan {
   readonly origin: PlanOrigin | null;
 }
 
-export interface SavedExercise {
-  readonly digest: string;
-  readonly exercise: ExercisePlan;
-}
-
 /** Recomputes the digest, so that an edited file can't pass as the approved one. */
-export function readPlanFile(io: Io, file: string): SavedPlan | SavedExercise {
+export function readPlanFile(io: Io, file: string): SavedPlan | SavedSuite {
   let text: string;
   try {
     const decoded = decodeText(readFileSync(resolve(io.cwd, file)));
@@ -92,7 +73,7 @@ export function readPlanFile(io: Io, file: string): SavedPlan | SavedExercise {
       say`create a plan with: firedrill plan --out FILE PLAYBOOK`,
     );
   }
-  const plans = "plan" in saved ? [saved.plan] : saved.exercise.drills.map(({ plan }) => plan);
+  const plans = "plan" in saved ? [saved.plan] : saved.plans;
   if (plans.some(({ digestVersion = DIGEST_VERSION }) => digestVersion !== DIGEST_VERSION))
     throw createError(
       "USAGE",
@@ -109,16 +90,11 @@ export function readPlanFile(io: Io, file: string): SavedPlan | SavedExercise {
   return saved;
 }
 
-function parseSavedPlan({
-  plan,
-  origin,
-  exercise,
-}: Readonly<Record<string, unknown>>): SavedPlan | SavedExercise | null {
+function parseSavedPlan(file: Readonly<Record<string, unknown>>): SavedPlan | SavedSuite | null {
+  const { plan, origin } = file;
   if (isPlan(plan))
     return { digest: planDigest(plan), plan, origin: isOrigin(origin) ? origin : null };
-  if (!isExercisePlan(exercise) || !exercise.drills.every((drill) => isPlan(drill.plan)))
-    return null;
-  return { digest: exerciseDigest(computeDigests(exercise)), exercise };
+  return featurePlanParts.flatMap(({ parseSuite }) => parseSuite?.(file, isPlan) ?? [])[0] ?? null;
 }
 
 function isOrigin(value: unknown): value is PlanOrigin {
@@ -135,7 +111,7 @@ function isPlan(value: unknown): value is Plan {
   const isStep = (step: unknown): boolean =>
     isObject(step) &&
     ["victims", "breaks", "recovers", "undo"].every((list) => Array.isArray(step[list])) &&
-    predictedLossShape.optional().safeParse(step["prediction"]).success;
+    featurePlanParts.every(({ isValidStep }) => isValidStep?.(step) ?? true);
   const isTarget =
     isObject(target) &&
     typeof target["fingerprint"] === "string" &&

@@ -5,6 +5,7 @@ import type { Registry } from "../../core/playbook.ts";
 import { relevantFacts } from "../../core/target/playbook-needs.ts";
 import type { Target, TargetFacts } from "../../core/target/target.ts";
 import type { TargetOverrides } from "../../core/target/target-type.ts";
+import { featurePlanParts } from "../../features/joined/plan-parts.ts";
 import { needsApproval } from "../../runner/guards/approval-guards.ts";
 import type { GuardFinding } from "../../runner/guards/finding.ts";
 import { refuse } from "../../runner/guards/guards.ts";
@@ -13,6 +14,7 @@ import { previewRun } from "../../runner/plan/preview.ts";
 import type { Text } from "../../text/say.ts";
 import { emit, type Io } from "../io.ts";
 import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
+import { requireBuiltIn } from "../require-built-in.ts";
 import { specFor } from "../target/target-spec.ts";
 import { type TargetRequest, useTarget } from "../target/use-target.ts";
 import { writePlanFile } from "./plan-file.ts";
@@ -57,14 +59,10 @@ export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planne
       refuse(findings);
       throw new Error("a preview without a plan names no refusal");
     }
+    const predictors = featurePlanParts.map(({ predict }) => predict);
     const [plan = previewed] =
       options.predict === true
-        ? await (await import("../../features/predictions/app/predict.ts")).addPredictions(
-            io,
-            target,
-            registry,
-            [previewed],
-          )
+        ? await requireBuiltIn(predictors, "--predict")(io, target, registry, [previewed])
         : [];
     const digest = planDigest(plan);
     if (out !== undefined) writePlanFile(io, out, plan, digest, target);

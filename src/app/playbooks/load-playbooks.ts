@@ -157,14 +157,14 @@ export async function fitToTarget(
   if (playbook.lookups === undefined) return playbook;
   const [
     { lookUp },
-    { lookUpApplication },
+    { featurePlaybookLoaders },
     { measurableLimits },
     { gentlePace },
     { supplyDefaults },
     registry,
   ] = await Promise.all([
     import("../../runner/plan/look-up.ts"),
-    import("../../features/applications/runner/look-up-application.ts"),
+    import("../../features/joined/playbook-loaders.ts"),
     import("../../runner/guards/measurable.ts"),
     import("../../runner/plan/pace.ts"),
     import("../../runner/plan/supply.ts"),
@@ -182,8 +182,13 @@ export async function fitToTarget(
   const supplied = await supplyDefaults(playbook, registry, target, signal);
   const limits = measurableLimits(supplied, gentlePace(supplied, registry, target).playbook);
   // These are meant to be found, so they need no notice.
-  const application = await lookUpApplication(playbook.lookups, target, signal).catch(keepDefaults);
-  const values = { ...found, ...application, ...limits };
+  const expected: Record<string, string> = {};
+  for (const loader of featurePlaybookLoaders)
+    Object.assign(
+      expected,
+      await loader.lookUp?.(playbook.lookups, target, signal).catch(keepDefaults),
+    );
+  const values = { ...found, ...expected, ...limits };
   const fitted = Object.keys(values).length === 0 ? null : await playbook.withValues?.(values);
   if (fitted == null) return playbook;
   const pairs = Object.entries(found).map(([name, value]) => `${name}=${value}`);

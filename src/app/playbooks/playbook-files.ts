@@ -4,6 +4,7 @@ import { readdir } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import type { MethodStep, Playbook, Problem } from "../../core/playbook.ts";
+import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
 import type { Parsed, PlaybookFile } from "../../playbook/parse.ts";
 import type { Finding } from "../../playbook/problem.ts";
 import { STDIN_FILE } from "../../playbook/read.ts";
@@ -11,6 +12,7 @@ import { unknownSourceProblem } from "../../playbook/sources.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
+import { requireBuiltIn } from "../require-built-in.ts";
 
 /**
  * Returns the playbook with absolute file paths, or the problems with those files. Parse problems
@@ -32,14 +34,14 @@ export async function withFiles(
       const beside = isShipped
         ? packageFile(join("playbooks", playbook.file.slice(SHIPPED_PREFIX.length)))
         : playbook.file;
-      const loaded = (await import("../../features/runbooks/app/runbook-file.ts")).loadRunbook(
-        step,
-        named,
-        {
-          path: resolveFilePath(named.name, beside, cwd),
-          cwd,
-        },
+      const loadStep = requireBuiltIn(
+        featurePlaybookLoaders.map((each) => each.loadStep),
+        step.kind,
       );
+      const loaded = await loadStep(step, named, {
+        path: resolveFilePath(named.name, beside, cwd),
+        cwd,
+      });
       method[named.step] = loaded.step;
       problems.push(...loaded.problems);
       continue;

@@ -1,18 +1,16 @@
 import { isExampleSource } from "../../core/example-source.ts";
 import type { Problem } from "../../core/playbook.ts";
-import type { CheckedRunbook } from "../../features/runbooks/app/validate-runbooks.ts";
-import { sortProblems } from "../../playbook/problem.ts";
+import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
 import type { Io } from "../io.ts";
 import { loadRegistry } from "../registry.ts";
+import { requireBuiltIn } from "../require-built-in.ts";
 import { type LoadedPlaybook, parseAll, readNamedPlaybooks } from "./load-playbooks.ts";
+import { hasRunbook } from "./people.ts";
+import type { ValidatedFile, ValidatedFiles } from "./playbook-loader.ts";
 
 export interface Validated {
-  readonly files: readonly {
-    readonly file: string;
-    readonly ok: boolean;
-    readonly hints?: readonly string[];
-  }[];
+  readonly files: readonly ValidatedFile[];
   readonly playbooks: readonly LoadedPlaybook[];
   readonly problems: readonly Problem[];
 }
@@ -48,10 +46,6 @@ export function isRunbookName(name: string): boolean {
   return /\.(?:md|markdown)$/i.test(name);
 }
 
-interface ValidatedFiles extends Pick<Validated, "problems">, Pick<PlaybookTexts, "sources"> {
-  readonly files: readonly (Validated["files"][number] & Partial<Pick<CheckedRunbook, "steps">>)[];
-}
-
 /** Validates playbooks with their runbooks, and runbooks named on their own. */
 export async function validateFiles(
   io: Io,
@@ -64,51 +58,13 @@ export async function validateFiles(
     names.filter((name) => !isRunbookName(name)),
     set,
   );
-  const validated = await validatePlaybooks(io, read, set);
+  const { playbooks, ...checked } = await validatePlaybooks(io, read, set);
+  const validated = { ...checked, sources: read.sources };
   const named = [...new Set(names.filter(isRunbookName))];
-  const specs = validated.playbooks.flatMap(({ file, method }) =>
-    method.flatMap((spec) => (spec.kind === "runbook" ? [{ file, spec }] : [])),
+  if (named.length === 0 && !playbooks.some(hasRunbook)) return validated;
+  const validate = requireBuiltIn(
+    featurePlaybookLoaders.map((each) => each.validate),
+    "runbook",
   );
-  if (named.length + specs.length === 0) return { ...validated, sources: read.sources };
-  const { validateRunbook } = await import("../../features/runbooks/app/validate-runbooks.ts");
-  const alone = named.map((file) => validateRunbook(io.cwd, file, Object.keys(set), versions));
-  const linked = specs.map(({ file, spec }) => ({
-    playbook: file,
-    ...validateRunbook(
-      io.cwd,
-      spec.loaded?.runbook.file ?? spec.file,
-      Object.keys(spec.values),
-      versions,
-      spec,
-    ),
-  }));
-  const playbooks = validated.files.map(({ file, ok, hints: ownHints = [] }) => {
-    const own = linked.filter(({ playbook }) => playbook === file);
-    const hints = [
-      ...ownHints,
-      ...own.flatMap((one) => one.hints.map((hint) => `${one.file}: ${hint}`)),
-    ];
-    return {
-      file,
-      ok: ok && own.every(({ problems }) => problems.length === 0),
-      ...(hints.length > 0 && { hints }),
-    };
-  });
-  const all = [...linked, ...alone];
-  return {
-    files: [
-      ...playbooks,
-      ...alone.map(({ file, problems, hints, steps }) => ({
-        file,
-        ok: problems.length === 0,
-        hints,
-        steps,
-      })),
-    ],
-    problems: [...validated.problems, ...sortProblems(all.flatMap(({ problems }) => problems))],
-    sources: new Map([
-      ...read.sources,
-      ...all.flatMap(({ file, text }) => (text === undefined ? [] : [[file, text] as const])),
-    ]),
-  };
+  return await validate(validated, { cwd: io.cwd, playbooks, named, set, versions });
 }

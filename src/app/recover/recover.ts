@@ -1,13 +1,12 @@
 // Undoes faults left by dead runners, using local journals, a bucket's journals or a sweep of the
 // target.
 
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { createError, errorText } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { historyName } from "../../core/records/subject.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
+import { featureReportStores } from "../../features/joined/report-stores.ts";
 import { type ActiveRun, isRunnerAlive, listActive } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/undo/sweep.ts";
 import { targetText, withSites } from "../../targets/index.ts";
@@ -15,6 +14,7 @@ import { joinTexts } from "../../text/lists.ts";
 import { type Language, type Message, say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
+import { requireBuiltIn } from "../require-built-in.ts";
 import { signerIfUsable } from "../signing.ts";
 import { describedClusters } from "../target/described-clusters.ts";
 import { openTarget } from "../target/open-target.ts";
@@ -93,10 +93,9 @@ export async function recover(
 ): Promise<Recovery> {
   const { bucketUrl, target, run, dryRun, forget } = options;
   const work = (inner: Io): Promise<Recovery> => recoverOpenRuns(inner, options, listen(inner));
-  if (bucketUrl === null && !existsSync(join(io.home, "outbox"))) return work(io);
-  const { withOpenRuns } = await import("../../features/offsite/app/open-runs.ts");
+  if (bucketUrl === null && featureReportStores.length === 0) return work(io);
   const cluster = target === null ? null : historyName(targetText(target));
-  return withOpenRuns(
+  return await requireBuiltIn(featureReportStores, "--reports BUCKET").recover(
     io,
     bucketUrl,
     { cluster, run, asksCluster: dryRun !== true && forget !== true },

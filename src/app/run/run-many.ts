@@ -8,10 +8,8 @@ import { type Invocation, plainInvocation } from "../../core/records/invocation.
 import type { Target } from "../../core/target/target.ts";
 import type { TargetOverrides } from "../../core/target/target-type.ts";
 import type { CountersignedPlan } from "../../evidence/approval/countersign.ts";
-import { splitByNode } from "../../features/applications/app/by-node.ts";
-import { deployToNamed, withServiceNeed } from "../../features/applications/app/deploy.ts";
+import { featureRunPreparers } from "../../features/joined/run-preparers.ts";
 import { predictionWatcher } from "../../features/predictions/app/watch-predictions.ts";
-import { hasRunbook, requireBlindable } from "../../features/runbooks/app/people.ts";
 import { preloadProbes } from "../../probes/client.ts";
 import type { Progress } from "../../report/progress/progress.ts";
 import { needsApproval } from "../../runner/guards/approval-guards.ts";
@@ -27,6 +25,7 @@ import type { Display } from "../display.ts";
 import type { Io } from "../io.ts";
 import type { SavedPlan } from "../plan/plan-file.ts";
 import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
+import { hasRunbook, requireBlindable } from "../playbooks/people.ts";
 import { specFor } from "../target/target-spec.ts";
 import {
   namedTarget,
@@ -253,14 +252,14 @@ async function openForRun(
   print: (text: Text) => void,
 ): Promise<UsedTarget> {
   const named = namedTarget(options.target);
-  if (named !== null) await deployToNamed(io, named, options, print);
-  return await useTarget(
-    io,
-    options.target,
-    withServiceNeed(spec, playbooks),
-    print,
-    io.interrupted,
+  if (named !== null)
+    for (const { prepareNamed } of featureRunPreparers)
+      await prepareNamed(io, named, options, print);
+  const complete = featureRunPreparers.reduce(
+    (soFar, { completeSpec }) => completeSpec(soFar, playbooks),
+    spec,
   );
+  return await useTarget(io, options.target, complete, print, io.interrupted);
 }
 
 async function confirmHealthy(io: Io, target: Target, progress: Progress): Promise<Health> {
@@ -292,13 +291,24 @@ async function runRepeatedly(
   for (let index = 1; index <= (options.repeat ?? 1) && !done.some(isFatal); index++) {
     const parts =
       expectedDigest(options) === null
-        ? await splitByNode(playbook, target, io.interrupted)
+        ? await splitPlaybook(playbook, target, io.interrupted)
         : [playbook];
     for (const part of parts)
       if (!done.some(isFatal))
         done.push(...(await runWithRetry(io, part, target, own, progress, index)));
   }
   return done;
+}
+
+async function splitPlaybook(
+  playbook: LoadedPlaybook,
+  target: Target,
+  signal: AbortSignal,
+): Promise<readonly LoadedPlaybook[]> {
+  let parts = [playbook];
+  for (const { split } of featureRunPreparers)
+    parts = (await Promise.all(parts.map((part) => split(part, target, signal)))).flat();
+  return parts;
 }
 
 async function runWithRetry(...args: Parameters<typeof runOnce>): Promise<readonly RunDone[]> {

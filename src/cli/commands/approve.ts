@@ -1,15 +1,17 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../app/io.ts";
-import type { SavedExercise, SavedPlan } from "../../app/plan/plan-file.ts";
+import type { SavedPlan } from "../../app/plan/plan-file.ts";
+import { requireBuiltIn } from "../../app/require-built-in.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { type ApprovedPlan, approvalTarget } from "../../core/records/approval.ts";
+import { featureSuiteRunners } from "../../features/joined/suite-runners.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { formatDuration, parseDuration } from "../../util/duration.ts";
 import { randomHex } from "../../util/random.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import { expectPositionals, timeFlag } from "../parse-flags.ts";
+import type { Approvable } from "../run/suite-runner.ts";
 
 export const help: CommandHelp = {
   name: "approve",
@@ -79,8 +81,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     import("../../evidence/approval/countersign.ts"),
   ]);
   const saved = readPlanFile(io, file);
-  const { text, subject, neededMs, longestMs } = await ("exercise" in saved
-    ? describeExercise(saved, options.on("verbose"))
+  const { text, subject, neededMs, longestMs } = await ("plans" in saved
+    ? requireBuiltIn(featureSuiteRunners, file).describe(saved, options.on("verbose"))
     : describePlan(saved));
   const json = options.on("json");
   if (options.on("show")) {
@@ -110,21 +112,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const out = resolve(io.cwd, options.text("out") ?? approvalFilePath(file));
   writeApproval(out, { approved, signature });
   const shown = relative(io.cwd, out);
-  const kind = "exercise" in saved ? "exercise" : "run";
+  const kind = "plans" in saved ? "exercise" : "run";
   if (json) io.stdout.write(`${JSON.stringify({ file: out, approved, signature })}\n`);
   else
     io.stdout.write(
       `Approved for one ${kind} from ${window.notBefore} to ${window.notAfter}.\nThe approval is in ${shown}: send it to the person who will run the plan.\n`,
     );
   return EXIT.passed;
-}
-
-interface Approvable {
-  readonly text: string;
-  readonly subject: Pick<ApprovedPlan, "playbook" | "cluster" | "target">;
-  /** The shortest window in which each of its runs could fit. */
-  readonly neededMs: number;
-  readonly longestMs: number;
 }
 
 async function describePlan({ plan, digest, origin }: SavedPlan): Promise<Approvable> {
@@ -136,24 +130,6 @@ async function describePlan({ plan, digest, origin }: SavedPlan): Promise<Approv
     ...(origin && { target: origin.target }),
   };
   return { text: renderApprovable(plan, digest, origin), subject, neededMs: longestMs, longestMs };
-}
-
-async function describeExercise(
-  { exercise, digest }: SavedExercise,
-  verbose: boolean,
-): Promise<Approvable> {
-  const { totalLongestMs, renderExercisePlan } = await import(
-    "../../features/exercises/report/plan-text.ts"
-  );
-  const { name, target, drills } = exercise;
-  const signs =
-    "An approval signs this digest, the cluster and a time window. It counts for one exercise, run by another person.\n";
-  return {
-    text: `${renderExercisePlan(exercise, digest, verbose)}${signs}${verbose ? "" : "Add --verbose to see every command.\n"}`,
-    subject: { playbook: name, cluster: target.fingerprint, target: approvalTarget(target) },
-    neededMs: Math.max(...drills.map(({ longestMs }) => longestMs)),
-    longestMs: totalLongestMs(drills),
-  };
 }
 
 function approvalWindow(

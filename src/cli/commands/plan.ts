@@ -1,7 +1,9 @@
 import type { Io } from "../../app/io.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
+import { requireBuiltIn } from "../../app/require-built-in.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { featureSuiteRunners } from "../../features/joined/suite-runners.ts";
 import { freshSeed } from "../../util/random.ts";
 import { type CommandHelp, optionsToArgs, parseOptions, SET_OPTION } from "../command.ts";
 import { expectPositionals, numberFlag, setFlags } from "../parse-flags.ts";
@@ -98,17 +100,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     verbose: options.on("verbose"),
     words: (flags: readonly string[]) => optionsToArgs(options, flags),
   };
-  const { printExercisePlan, printPlan } = await import("../print/plan.ts");
   if (loaded === undefined || playbooks.length > 1 || suite?.brief != null) {
-    const planned = await (await import("../../features/exercises/app/plan.ts")).planExercise(io, {
-      ...asked,
-      playbooks,
-      suite,
-      named,
-    });
-    printExercisePlan(io, planned, printing);
-    return planned.exitCode;
+    const runner = requireBuiltIn(featureSuiteRunners, "plan SUITE");
+    return runner.plan(io, { ...asked, playbooks, suite, named }, printing);
   }
+  const { printPlan } = await import("../print/plan.ts");
   const { planPlaybook } = await import("../../app/plan/plan.ts");
   const planned = await planPlaybook(io, {
     ...asked,

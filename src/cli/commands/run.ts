@@ -1,7 +1,9 @@
 import type { Io } from "../../app/io.ts";
-import type { SavedExercise } from "../../app/plan/plan-file.ts";
+import type { SavedPlan } from "../../app/plan/plan-file.ts";
+import type { SavedSuite } from "../../app/plan/plan-part.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
+import { requireBuiltIn } from "../../app/require-built-in.ts";
 import { loadApproval } from "../../app/run/approval.ts";
 import { resolveReportsDir } from "../../app/run/resolve-reports-dir.ts";
 import { runMany, runsExit, worstExit } from "../../app/run/run-many.ts";
@@ -10,41 +12,32 @@ import { DEPLOY_FLAGS, isSetUpError } from "../../core/application/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { historyName } from "../../core/records/subject.ts";
-import { gateRuns } from "../../features/gate/app/gate-runs.ts";
-import {
-  COMPARE_OPTION,
-  compareFlag,
-  GATE_FLAGS,
-  GATE_OPTIONS,
-} from "../../features/gate/cli/gate-flags.ts";
-import { printComparison } from "../../features/gate/cli/print/comparison.ts";
-import type { LivePage } from "../../features/live-page/app/live-page.ts";
-import { type Language, say } from "../../text/say.ts";
-import { shellWords } from "../../util/shell-words.ts";
+import { featureSuiteRunners } from "../../features/joined/suite-runners.ts";
+import { say } from "../../text/say.ts";
 import { reportsOption } from "../bucket/options.ts";
-import {
-  type BucketUser,
-  type CommandHelp,
-  optionsToArgs,
-  type ParsedOptions,
-  parseOptions,
-} from "../command.ts";
+import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
 import { DEPLOY_OPTIONS } from "../deploy-flags.ts";
 import { describeInvocation } from "../invocation.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
-import { numberFlag, setFlags, timeFlag } from "../parse-flags.ts";
+import { numberFlag, setFlags } from "../parse-flags.ts";
 import { printGithubSummary, printRuns } from "../print/runs.ts";
+import {
+  checkAddedFlags,
+  extendHelp,
+  JUDGE_FLAGS,
+  openWatcher,
+  prepareJudges,
+} from "../run/extensions.ts";
 import { APPROVAL_OPTIONS, approvalFiles, displayFlags, KEY_OPTION } from "../run-flags.ts";
 import {
   OVERRIDE_OPTIONS,
   SITE_OPTION,
-  targetChoice,
   targetOverrides,
   targetRequest,
   WHERE_OPTIONS,
 } from "../target-flags.ts";
 
-export const help: CommandHelp = {
+export const help: CommandHelp = extendHelp({
   name: "run",
   usage: "[options] PLAYBOOK… | --plan EXERCISE",
   intro:
@@ -64,9 +57,6 @@ export const help: CommandHelp = {
     "Disposable cluster": ["members", "with", "config", "image", "keep"],
     "Your application": DEPLOY_FLAGS,
     "Plan and approval": ["plan", "approval", "operator-key"],
-    "Regression gate": ["compare", ...GATE_FLAGS],
-    Exercises: ["step", "until", "restart", "blind"],
-    Output: ["web"],
   },
   options: [
     {
@@ -94,8 +84,6 @@ export const help: CommandHelp = {
       description: "run each playbook N times on the same target; prints min, median and max",
       default: "1",
     },
-    COMPARE_OPTION,
-    ...GATE_OPTIONS,
     {
       flag: "retry",
       description:
@@ -113,18 +101,7 @@ export const help: CommandHelp = {
       description:
         "refuse to run unless the live target still matches this plan (from: firedrill plan --out)",
     },
-    { flag: "step", description: "ask go, skip or stop before each drill" },
-    {
-      flag: "until",
-      value: "TIME",
-      description: "undo every fault of the exercise by this time, such as 22:00",
-      default: "the end of the approval",
-    },
     { flag: "blind", description: "hide the fault from the people who follow a runbook" },
-    {
-      flag: "restart",
-      description: "start the exercise from its first drill, with a new report",
-    },
     ...APPROVAL_OPTIONS,
     KEY_OPTION,
     LANG_OPTION,
@@ -133,11 +110,6 @@ export const help: CommandHelp = {
       value: "NAME",
       description: "who runs this, for the report",
       default: "the login name",
-    },
-    {
-      flag: "web",
-      description:
-        "serve a live page on this machine, to share on a call; see docs/guides/live-page.md",
     },
     { flag: "keep", description: "keep the disposable cluster" },
     { flag: "json", description: "print events as JSON, one per line" },
@@ -178,39 +150,33 @@ export const help: CommandHelp = {
     [70, "a bug in firedrill"],
     [130, "interrupted, and undone"],
   ],
-};
+});
 
 export const bucket: BucketUser = async (options, io) => {
-  const planFile = options.text("plan");
-  const saved =
-    planFile === undefined
-      ? null
-      : (await import("../../app/plan/plan-file.ts")).readPlanFile(io, planFile);
-  const exercise = saved !== null && "exercise" in saved ? saved : null;
-  const { type, name } = exercise?.exercise.target ?? targetRequest(options);
+  const saved = await readPlanFlag(io, options);
+  const suite = saved !== null && "plans" in saved ? saved : null;
+  const { type, name } = suite?.plannedFor ?? targetRequest(options);
   return {
     writes: {
       cluster: name === null ? null : historyName(`${type ?? ""}:${name}`),
-      exercise: exercise?.digest,
+      exercise: suite?.digest,
     },
   };
 };
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
-  const planFile = options.text("plan");
-  const approved =
-    planFile === undefined
-      ? null
-      : (await import("../../app/plan/plan-file.ts")).readPlanFile(io, planFile);
-  if (approved !== null && "exercise" in approved) return startExercise(io, options, approved);
-  const stray = ["step", "until", "restart"].find(options.on);
-  if (stray !== undefined)
-    throw createError(
-      "USAGE",
-      say`--${stray} only applies to an exercise`,
-      say`plan an exercise with: firedrill plan --target TARGET --out exercise.json SUITE; a suite of one playbook also needs spec.exercise`,
+  const approved = await readPlanFlag(io, options);
+  if (approved !== null && "plans" in approved) {
+    const runner = requireBuiltIn(featureSuiteRunners, "--plan");
+    return runner.run(
+      io,
+      options,
+      approved,
+      displayFlags(options, await languageFor(io, help, options)),
     );
+  }
+  checkAddedFlags(options);
   if (options.positionals.length === 0) {
     throw createError(
       "USAGE",
@@ -228,11 +194,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const playbooks = await loadPlaybooks(io, read, registry, setFlags(options), json);
   if (playbooks === null) return EXIT.usage;
   const repeat = numberFlag(options, "repeat", 1, 1000) ?? 1;
-  const gate = await compareFlag(io, options);
+  const judges = await prepareJudges(io, options);
   const reportsDir = resolveReportsDir(io, options.text("reports"));
   const display = displayFlags(options, await languageFor(io, help, options));
-  await using page = await openPage(io, options, display.language);
-  const done = await runMany(page?.io ?? io, {
+  await using watcher = await openWatcher(io, options, display.language);
+  const done = await runMany(watcher?.io ?? io, {
     ...display,
     playbooks,
     registry,
@@ -247,87 +213,25 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     approval: await loadApproval(io, approvalFiles(options)),
     signer: loadSigner(io, options.text("key")),
     keep: options.on("keep"),
-    invocation: describeInvocation("run", options, io),
+    invocation: describeInvocation("run", options, io, JUDGE_FLAGS),
   }).catch(async (error: unknown) => {
     if (isSetUpError(error))
       (await import("../github-summary.ts")).reportSetUpToGithub(io, error, display.language);
     throw error;
   });
-  page?.show(done);
-  await printRuns(io, done, { ...display, playbooks, repeat, hasGate: gate !== null });
-  const gated = gate && (await gateRuns(io, done, gate, { ...display, reportsDir }));
-  if (gated !== null) await printComparison(io, gated, display);
+  watcher?.show(done);
+  await printRuns(io, done, { ...display, playbooks, repeat, hasJudge: judges.length > 0 });
+  const exitCodes = [runsExit(done)];
+  for (const judge of judges) exitCodes.push(await judge(done, display, reportsDir));
   await printGithubSummary(io, done, { ...display, playbooks });
-  return worstExit([runsExit(done), gated?.exitCode ?? EXIT.passed]);
+  return worstExit(exitCodes);
 }
 
-async function openPage(
+async function readPlanFlag(
   io: Io,
   options: ParsedOptions,
-  language: Language,
-): Promise<LivePage | null> {
-  if (!options.on("web")) return null;
-  const { openLivePage } = await import("../../features/live-page/app/live-page.ts");
-  return openLivePage(io, {
-    language,
-    operator: options.text("operator") ?? io.user,
-    isBlind: options.on("blind"),
-  });
-}
-
-/** Flags whose values an exercise takes from its plan. */
-const PLANNED_FLAGS = ["set", "seed", "repeat", "retry", "compare", ...GATE_FLAGS, ...DEPLOY_FLAGS];
-/** Flags that the command to continue an exercise must repeat. */
-const KEPT_FLAGS = [
-  "plan",
-  "context",
-  "config-file",
-  "reports",
-  "approval",
-  "operator-key",
-  "key",
-  "lang",
-  "operator",
-  "blind",
-  "web",
-  "step",
-];
-
-async function startExercise(
-  io: Io,
-  options: ParsedOptions,
-  saved: SavedExercise,
-): Promise<number> {
-  const display = displayFlags(options, await languageFor(io, help, options));
-  const extra = [
-    ...optionsToArgs(options, PLANNED_FLAGS),
-    ...options.positionals.filter((name) => !saved.exercise.named.includes(name)),
-  ];
-  if (extra.length > 0)
-    throw createError(
-      "USAGE",
-      say`an exercise takes its playbooks and settings from its plan`,
-      say`leave out: ${shellWords(extra)}`,
-    );
-  const [{ runExercise }, { printExercise }, { exerciseDisplay }] = await Promise.all([
-    import("../../features/exercises/app/run.ts"),
-    import("../../features/exercises/cli/print.ts"),
-    import("../../features/exercises/cli/progress/exercise-display.ts"),
-  ]);
-  await using page = await openPage(io, options, display.language);
-  const result = await runExercise(page?.io ?? io, saved, {
-    ...display,
-    ...approvalFiles(options),
-    ...targetChoice(options),
-    reportsDir: resolveReportsDir(io, options.text("reports")),
-    operator: options.text("operator"),
-    keyFile: options.text("key"),
-    display: exerciseDisplay,
-    restart: options.on("restart"),
-    step: options.on("step"),
-    until: timeFlag(options, "until"),
-  });
-  page?.show(result);
-  printExercise(io, result, display, optionsToArgs(options, KEPT_FLAGS));
-  return result.record.exitCode;
+): Promise<SavedPlan | SavedSuite | null> {
+  const file = options.text("plan");
+  if (file === undefined) return null;
+  return (await import("../../app/plan/plan-file.ts")).readPlanFile(io, file);
 }

@@ -186,7 +186,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const kubeconfig = options.text("kubeconfig");
   if (kubeconfig !== undefined) requireOwnKubeconfig(io, target, kubeconfig);
   if (wanted.deploy !== undefined)
-    (await import("../../features/applications/app/deploy.ts")).requireNoRun(io, target);
+    (await import("../../app/target/require-no-run.ts")).requireNoRun(io, target);
   const started = await maker.start(
     createTargetHost(io, (what) => io.stderr.write(`${messageText(what)}\n`)),
     wanted,

@@ -5,6 +5,7 @@ import type { RunDone } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { STATUS_TEXT } from "../../features/exercises/measure/timeline.ts";
+import { featureRunViews } from "../../features/joined/run-views.ts";
 import type { Suite } from "../../report/run/suite.ts";
 import { printLines } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -13,7 +14,7 @@ import { groupBy } from "../../util/group-by.ts";
 
 interface Printing extends Display {
   readonly repeat?: number;
-  readonly hasGate?: boolean;
+  readonly hasJudge?: boolean;
   /** All that were to run, so that a suite can name those that did not. */
   readonly playbooks?: readonly Playbook[];
 }
@@ -41,7 +42,7 @@ export async function printRuns(
     const isOnly =
       done.filter(({ playbook }) => playbook.title === each.playbook.title).length === 1;
     if (!isListOnly)
-      await printRun(io, each, options, verbose && isOnly && options.hasGate !== true);
+      await printRun(io, each, options, verbose && isOnly && options.hasJudge !== true);
     if (each.shown !== null && each.dir !== null)
       io.stdout.write(
         printLines(
@@ -78,11 +79,10 @@ async function printRun(
   const width = io.stdout.columns;
   io.stdout.write(`\n${renderSummary(shown, { color: io.color, width, language, verbose })}\n`);
   if (!compares) return;
-  const runs = (await import("../../features/audit/evidence/previous-run.ts")).withPreviousRun(dir);
-  const { renderSinceLastRun } = await import(
-    "../../features/audit/report/history/since-last-run.ts"
-  );
-  if (runs !== null) io.stdout.write(`${renderSinceLastRun(runs, width, language)}\n`);
+  for (const { compare } of featureRunViews) {
+    const text = await compare?.(dir, width, language);
+    if (text != null) io.stdout.write(`${text}\n`);
+  }
 }
 
 /** A run that was retried doesn't count. */
@@ -116,7 +116,12 @@ function printResultLines(io: Io, done: readonly RunDone[]): void {
   for (const { playbook, exitCode, dir, record, seed, error } of done) {
     const outcome = record?.outcome ?? (error === undefined ? "refused" : "error");
     const verdict = record?.verdict ?? null;
-    const { workloads, findings = [] } = record ?? {};
+    const added =
+      record === null
+        ? []
+        : featureRunViews.flatMap(({ resultFields }) =>
+            Object.entries(resultFields?.(record) ?? {}),
+          );
     const result = {
       playbook: playbook.name,
       outcome,
@@ -124,8 +129,8 @@ function printResultLines(io: Io, done: readonly RunDone[]): void {
       dir,
       seed,
       verdict,
-      workloads,
-      findings,
+      ...Object.fromEntries(added),
+      findings: record?.findings ?? [],
     };
     io.stdout.write(`${JSON.stringify({ type: "result", ...result })}\n`);
   }

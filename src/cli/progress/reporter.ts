@@ -9,8 +9,11 @@ export const terminalReporter: Reporter = {
   onEvent: printEvent,
   openProgress: async (io, display, hasRunbook) => {
     if (display.blind !== true && !hasRunbook) return await openProgress(io, display);
-    const { guideRunbooks } = await import("../../features/runbooks/cli/progress/guide.ts");
-    return guideRunbooks(io, await openProgress({ ...io, isTTY: false }, display), display);
+    const { featureRunViews } = await import("../../features/joined/run-views.ts");
+    let progress = await openProgress({ ...io, isTTY: false }, display);
+    for (const { guide } of featureRunViews)
+      progress = (await guide?.(io, progress, display)) ?? progress;
+    return progress;
   },
 };
 

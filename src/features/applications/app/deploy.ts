@@ -2,12 +2,11 @@
 
 import type { Io } from "../../../app/io.ts";
 import { createTargetHost } from "../../../app/target/open-target.ts";
+import { requireNoRun } from "../../../app/target/require-no-run.ts";
 import { deploysAnything } from "../../../core/application/deploy.ts";
-import { createError } from "../../../core/errors.ts";
 import type { Playbook, TargetSpec } from "../../../core/playbook.ts";
 import { SERVICE_PROBE } from "../../../core/records/customers.ts";
 import type { TargetName, TargetOverrides } from "../../../core/target/target-type.ts";
-import { isRunnerAlive, listActive } from "../../../runner/state.ts";
 import { requireType, targetText } from "../../../targets/index.ts";
 import { say, type Text } from "../../../text/say.ts";
 
@@ -41,18 +40,4 @@ export async function deployToNamed(
     onProgress(
       say`note: spec.target does not apply to ${targetText(target)}, so nothing is deployed; the drill tests what runs there`,
     );
-}
-
-/** A deployment would spoil the measurement of a drill that is running. */
-export function requireNoRun({ home }: Io, target: TargetName): void {
-  const where = targetText(target);
-  const running = listActive(home).find(
-    (active) => targetText(active.target) === where && isRunnerAlive(home, active),
-  );
-  if (running === undefined) return;
-  throw createError(
-    "LOCKED",
-    say`run "${running.run}" is using ${where}`,
-    say`stop the run first: firedrill stop ${running.run}`,
-  );
 }

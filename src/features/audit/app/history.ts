@@ -3,6 +3,7 @@ import type { Io } from "../../../app/io.ts";
 import { loadRegistry } from "../../../app/registry.ts";
 import type { Playbook } from "../../../core/playbook.ts";
 import { wallNow } from "../../../util/clock.ts";
+import type { ClusterSchedule } from "../report/history/history.ts";
 import type { IndexInput } from "../report/history/model.ts";
 
 /**
@@ -26,4 +27,11 @@ export async function readHistory(
     planned: planned.map(({ name, title, cadence, sha256 }) => ({ name, title, cadence, sha256 })),
     ...(ledger === undefined ? {} : { ledger: resolve(io.cwd, ledger) }),
   });
+}
+
+declare module "../../../app/io.ts" {
+  interface BackingBucket {
+    /** Set while one cluster of the bucket is read. */
+    readonly readSchedule?: () => Promise<ClusterSchedule>;
+  }
 }

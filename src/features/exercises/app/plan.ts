@@ -1,13 +1,12 @@
 // Plans a suite, or several playbooks, as one exercise.
 
 import { emit, type Io } from "../../../app/io.ts";
-import { writeExercisePlan } from "../../../app/plan/plan-file.ts";
-import { fitToTarget, type LoadedPlaybook } from "../../../app/playbooks/load-playbooks.ts";
-import { type TargetRequest, useTarget } from "../../../app/target/use-target.ts";
+import { savePlanFile } from "../../../app/plan/plan-file.ts";
+import type { SuiteRequest } from "../../../app/plan/suite-request.ts";
+import { fitToTarget } from "../../../app/playbooks/load-playbooks.ts";
+import { useTarget } from "../../../app/target/use-target.ts";
 import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import type { Registry } from "../../../core/playbook.ts";
-import type { Suite } from "../../../playbook/suite.ts";
 import { oneLine } from "../../../report/html/escape.ts";
 import { exerciseDigest } from "../../../runner/plan/rule.ts";
 import { say, type Text } from "../../../text/say.ts";
@@ -20,20 +19,6 @@ import { traceLimits } from "./limit-origins.ts";
 /** Far more than fit into one evening; each takes seconds to plan. */
 const MAX_DRILLS = 200;
 
-export interface ExerciseRequest {
-  readonly playbooks: readonly LoadedPlaybook[];
-  readonly suite: Suite | undefined;
-  readonly registry: Registry;
-  readonly seed: number;
-  /** The playbooks and suites as the user named them. */
-  readonly named: readonly string[];
-  readonly target: TargetRequest;
-  /** The file that the plan is saved to. */
-  readonly out?: string | undefined;
-  /** Adds what its faults on nodes are expected to do. */
-  readonly predict?: boolean | undefined;
-}
-
 export interface PlannedExercise {
   readonly exercise: ExercisePlan;
   readonly digest: string;
@@ -43,7 +28,7 @@ export interface PlannedExercise {
   readonly exitCode: number;
 }
 
-export async function planExercise(io: Io, options: ExerciseRequest): Promise<PlannedExercise> {
+export async function planExercise(io: Io, options: SuiteRequest): Promise<PlannedExercise> {
   const { playbooks, suite, registry, seed, named, target: request, out } = options;
   if (request.name === null)
     throw createError(
@@ -114,7 +99,8 @@ export async function planExercise(io: Io, options: ExerciseRequest): Promise<Pl
     ).values(),
   ];
   const digest = exerciseDigest(computeDigests(exercise));
-  if (out !== undefined && exercise.drills.length > 0) writeExercisePlan(io, out, exercise, digest);
+  if (out !== undefined && exercise.drills.length > 0)
+    savePlanFile(io, out, { firedrill: "exercise-plan/v1", digest, exercise });
   const exitCode = exercise.leftOut.length + notNow.length === 0 ? EXIT.passed : EXIT.refused;
   return { exercise, digest, notNow, needsApproval: target.approvers !== undefined, exitCode };
 }

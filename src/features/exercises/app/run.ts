@@ -4,7 +4,7 @@ import { hostname } from "node:os";
 import { basename, join } from "node:path";
 import type { Display } from "../../../app/display.ts";
 import { emit, type Io } from "../../../app/io.ts";
-import type { SavedExercise } from "../../../app/plan/plan-file.ts";
+import { hasRunbook, requireBlindable } from "../../../app/playbooks/people.ts";
 import { tryRecoverRun } from "../../../app/recover/recover-run.ts";
 import { loadRegistry } from "../../../app/registry.ts";
 import { type ApprovalFiles, loadApproval } from "../../../app/run/approval.ts";
@@ -32,7 +32,7 @@ import { operatingSystem } from "../../../util/os/index.ts";
 import { shellWords } from "../../../util/shell-words.ts";
 import { version } from "../../../util/version.ts";
 import { predictionWatcher } from "../../predictions/app/watch-predictions.ts";
-import { hasRunbook, refusePeopleInFleet, requireBlindable } from "../../runbooks/app/people.ts";
+import { refusePeopleInFleet } from "../../runbooks/app/people.ts";
 import { drillsLeft, type ExerciseCheck } from "../core/records/exercise.ts";
 import {
   previousExercise,
@@ -54,6 +54,7 @@ import { approvalProblems, clusterDrift, plannedPlaybook } from "./admit.ts";
 import { canContinue } from "./current-exercise.ts";
 import type { ExerciseDisplay, Screen } from "./display.ts";
 import { readReadiness } from "./readiness.ts";
+import type { SavedExercise } from "./saved-exercise.ts";
 import { exerciseSigner } from "./signer.ts";
 
 export interface ExerciseOptions extends Display, ApprovalFiles, TargetChoice {

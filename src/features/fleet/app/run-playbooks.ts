@@ -3,7 +3,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { readPlanFile, type SavedExercise } from "../../../app/plan/plan-file.ts";
+import { readPlanFile } from "../../../app/plan/plan-file.ts";
 import {
   fitToTarget,
   type LoadedPlaybook,
@@ -29,6 +29,7 @@ import { orUnknown } from "../../../util/attempt.ts";
 import { freshSeed } from "../../../util/random.ts";
 import { planExercise } from "../../exercises/app/plan.ts";
 import { runExercise } from "../../exercises/app/run.ts";
+import type { SavedExercise } from "../../exercises/app/saved-exercise.ts";
 import type { Attempt } from "../../offsite/core/records/bucket-records.ts";
 import { refusePeopleInFleet } from "../../runbooks/app/people.ts";
 import type { FleetCluster } from "../clusters.ts";

@@ -1,4 +1,3 @@
-import { printExercisePlan } from "../../../cli/print/plan.ts";
 import { recoveryPrinter } from "../../../cli/print/recovery.ts";
 import { printRuns } from "../../../cli/print/runs.ts";
 import { renderError } from "../../../cli/render-error.ts";
@@ -6,6 +5,7 @@ import type { Language } from "../../../text/say.ts";
 import { printIndex } from "../../audit/cli/print/index-page.ts";
 import { printRehearsal } from "../../backups/cli/print/rehearsal.ts";
 import { printExercise } from "../../exercises/cli/print.ts";
+import { printExercisePlan } from "../../exercises/cli/print-exercise-plan.ts";
 import { exerciseDisplay } from "../../exercises/cli/progress/exercise-display.ts";
 import type { FleetPrinter } from "../app/pod.ts";
 

@@ -25,9 +25,6 @@ import type { GateRun } from "../report/gate-run.ts";
 import { parseMinChange } from "../report/min-change.ts";
 import { checkPlace, openStoredRuns, readAll, type StoredRun } from "./stored-runs.ts";
 
-/** Limits of `baselineRuns`. The exact test gets slow above, and can show little below. */
-export const BASELINE_RUNS = { min: 3, max: 50 } as const;
-
 export interface Gate extends GateRules {
   /** The folder or bucket with the baseline. */
   readonly place: string;

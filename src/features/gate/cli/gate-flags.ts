@@ -1,5 +1,6 @@
 // Flags of the regression gate, shared by `run` and `report diff`.
 
+import { BASELINE_RUNS } from "../../../app/baseline-runs.ts";
 import type { Io } from "../../../app/io.ts";
 import type { OptionHelp, ParsedOptions } from "../../../cli/command.ts";
 import { numberFlag } from "../../../cli/parse-flags.ts";
@@ -55,7 +56,7 @@ export function refuseGateFlags(
 }
 
 export async function gateFlags(io: Io, options: ParsedOptions, place: string): Promise<Gate> {
-  const { BASELINE_RUNS, prepareGate } = await import("../app/compare.ts");
+  const { prepareGate } = await import("../app/compare.ts");
   return prepareGate(io, place, {
     minChange: options.list("min-change"),
     baselineBranch: options.text("baseline-branch"),

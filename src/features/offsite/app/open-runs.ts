@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import { emit, type Io } from "../../../app/io.ts";
+import type { OpenRunsRequest } from "../../../app/report-store.ts";
 import { openTarget } from "../../../app/target/open-target.ts";
 import { errorDetails, FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
@@ -19,14 +20,6 @@ import { rewriteOutput, withAddress } from "./read-from-bucket.ts";
 import { sendWaiting, sendWithinMs } from "./write-to-bucket.ts";
 
 const FIRST_ANSWER_MS = 15_000;
-
-export interface OpenRunsRequest {
-  /** Null means all clusters. */
-  readonly cluster: string | null;
-  readonly run?: string | undefined;
-  /** False if the cluster must not be contacted. */
-  readonly asksCluster: boolean;
-}
 
 /**
  * Runs `recover` on the bucket's open runs as well as the local ones, then uploads the results. An

@@ -1,6 +1,12 @@
 import { resolve } from "node:path";
+import type {
+  OutlineStep,
+  ValidatedFiles,
+  ValidateRequest,
+} from "../../../app/playbooks/playbook-loader.ts";
 import type { Problem, RunbookSpec } from "../../../core/playbook.ts";
 import { commandBlocks, type Runbook } from "../../../core/runbook/document.ts";
+import { sortProblems } from "../../../playbook/problem.ts";
 import { messageText } from "../../../text/say.ts";
 import { redact } from "../../../util/redact.ts";
 import type { Versions } from "../check-call.ts";
@@ -11,22 +17,67 @@ import { describeLogin, findBlockingLogins, findLogins, LOGIN_CURE } from "../lo
 import { readRunbook } from "../read.ts";
 import { findTyped } from "../typed.ts";
 
-export interface CheckedRunbook {
+interface CheckedRunbook {
   readonly file: string;
   /** For code frames, without recognisable secrets. */
   readonly text?: string;
   readonly problems: readonly Problem[];
   readonly hints: readonly string[];
-  readonly steps: readonly {
-    readonly number: number;
-    readonly title: string;
-    readonly line: number;
-    readonly blocks: number;
-  }[];
+  readonly steps: readonly OutlineStep[];
+}
+
+/** Adds the results for the playbooks' runbooks, and for runbooks named on their own. */
+export function validateRunbooks(
+  validated: ValidatedFiles,
+  { cwd, playbooks, named, set, versions }: ValidateRequest,
+): ValidatedFiles {
+  const specs = playbooks.flatMap(({ file, method }) =>
+    method.flatMap((spec) => (spec.kind === "runbook" ? [{ file, spec }] : [])),
+  );
+  const alone = named.map((file) => validateRunbook(cwd, file, Object.keys(set), versions));
+  const linked = specs.map(({ file, spec }) => ({
+    playbook: file,
+    ...validateRunbook(
+      cwd,
+      spec.loaded?.runbook.file ?? spec.file,
+      Object.keys(spec.values),
+      versions,
+      spec,
+    ),
+  }));
+  const updated = validated.files.map(({ file, ok, hints: ownHints = [] }) => {
+    const own = linked.filter(({ playbook }) => playbook === file);
+    const hints = [
+      ...ownHints,
+      ...own.flatMap((one) => one.hints.map((hint) => `${one.file}: ${hint}`)),
+    ];
+    return {
+      file,
+      ok: ok && own.every(({ problems }) => problems.length === 0),
+      ...(hints.length > 0 && { hints }),
+    };
+  });
+  const all = [...linked, ...alone];
+  return {
+    files: [
+      ...updated,
+      ...alone.map(({ file, problems, hints, steps }) => ({
+        file,
+        ok: problems.length === 0,
+        hints,
+        steps,
+      })),
+    ],
+    problems: [...validated.problems, ...sortProblems(all.flatMap(({ problems }) => problems))],
+    sources: new Map([
+      ...validated.sources,
+      ...all.flatMap(({ file, text }) => (text === undefined ? [] : [[file, text] as const])),
+    ]),
+  };
 }
 
 /** `spec` is the playbook's step, if the runbook was reached through one. */
-export function validateRunbook(
+function validateRunbook(
   cwd: string,
   file: string,
   values: readonly string[],

@@ -1,0 +1,28 @@
+import type { Playbook, TargetSpec } from "../../core/playbook.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { TargetName, TargetOverrides } from "../../core/target/target-type.ts";
+import type { Text } from "../../text/say.ts";
+import type { Io } from "../io.ts";
+import type { LoadedPlaybook } from "../playbooks/load-playbooks.ts";
+
+/** Work that precedes the runs on one target. */
+export interface RunPreparer {
+  /** Prepares an existing target, before it is opened. */
+  readonly prepareNamed: (
+    io: Io,
+    target: TargetName,
+    request: { readonly playbooks: readonly Playbook[]; readonly overrides?: TargetOverrides },
+    onProgress: (what: Text) => void,
+  ) => Promise<void>;
+  /** Completes the spec of a target that is about to be created for these playbooks. */
+  readonly completeSpec: (
+    spec: TargetSpec | null,
+    playbooks: readonly Playbook[],
+  ) => TargetSpec | null;
+  /** Splits a playbook into several runs. Never called with a plan, which stands for one run. */
+  readonly split: (
+    playbook: LoadedPlaybook,
+    target: Target,
+    signal: AbortSignal,
+  ) => Promise<readonly LoadedPlaybook[]>;
+}

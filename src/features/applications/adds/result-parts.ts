@@ -1,0 +1,19 @@
+import type { ResultPart } from "../../../api/result-part.ts";
+import type * as Api from "../../../api/types.ts";
+import type { RunDone } from "../../../app/run/run-many.ts";
+
+export const resultParts: readonly ResultPart[] = [
+  {
+    listWorkloads,
+  },
+];
+
+function listWorkloads({ playbook, record }: RunDone): readonly Api.WorkloadResult[] {
+  return (record?.workloads ?? []).map(({ name, verdict, measured, causes }) => ({
+    playbook: playbook.name,
+    name,
+    verdict,
+    measured,
+    causes: causes.map(({ id, text, patch }) => ({ id, text, patch })),
+  }));
+}

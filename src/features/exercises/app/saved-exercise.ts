@@ -1,0 +1,23 @@
+import type { SavedSuite } from "../../../app/plan/plan-part.ts";
+import { exerciseDigest } from "../../../runner/plan/rule.ts";
+import { type ExercisePlan, isExercisePlan } from "../core/records/exercise.ts";
+import { computeDigests } from "../runner/compute-digests.ts";
+
+declare module "../../../app/plan/plan-part.ts" {
+  interface SavedSuite {
+    readonly exercise: ExercisePlan;
+  }
+}
+
+export type SavedExercise = Pick<SavedSuite, "digest" | "exercise">;
+
+export function parseSavedExercise(
+  { exercise }: Readonly<Record<string, unknown>>,
+  isPlan: (value: unknown) => boolean,
+): SavedSuite | null {
+  if (!isExercisePlan(exercise)) return null;
+  const plans = exercise.drills.map(({ plan }) => plan);
+  if (!plans.every(isPlan)) return null;
+  const digest = exerciseDigest(computeDigests(exercise));
+  return { digest, plans, plannedFor: exercise.target, exercise };
+}

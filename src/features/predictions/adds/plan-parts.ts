@@ -1,0 +1,9 @@
+import type { PlanPart } from "../../../app/plan/plan-part.ts";
+import { predictedLossShape } from "../core/records.ts";
+
+export const planParts: readonly PlanPart[] = [
+  {
+    predict: async (...args) => (await import("../app/predict.ts")).addPredictions(...args),
+    isValidStep: (step) => predictedLossShape.optional().safeParse(step["prediction"]).success,
+  },
+];

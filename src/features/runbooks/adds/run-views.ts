@@ -1,0 +1,7 @@
+import type { RunView } from "../../../cli/print/run-view.ts";
+
+export const runViews: readonly RunView[] = [
+  {
+    guide: async (...args) => (await import("../cli/progress/guide.ts")).guideRunbooks(...args),
+  },
+];
