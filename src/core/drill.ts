@@ -1,7 +1,6 @@
 import type { z } from "zod";
 import type { BackupVerdict, EarlierRehearsal } from "../features/backups/core/verdict.ts";
 import type { NodeFault } from "../features/predictions/core/records.ts";
-import type { SiteEffect } from "../features/sites/core/records.ts";
 import type { Message, Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { ErrorCode } from "./errors.ts";
@@ -11,6 +10,7 @@ import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
 import type { ProbeSpec } from "./probe.ts";
 import type { FromMessage } from "./records/recorded.ts";
+import type { SiteEffect } from "./records/site-effect.ts";
 import type { DoseKind } from "./rise.ts";
 import type { SiteContext } from "./sites/context.ts";
 import type { AtRisk } from "./target/at-risk.ts";

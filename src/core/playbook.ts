@@ -1,7 +1,7 @@
 // A playbook after parsing: every default filled in, every duration in milliseconds, every
 // parameter valid.
 
-import type { SiteGoal, SiteSpec } from "../features/sites/core/records.ts";
+import type { SiteSpec } from "../features/sites/core/records.ts";
 import type { Message } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { DeploySpec } from "./application/deploy.ts";
@@ -15,6 +15,7 @@ import type { ObjectiveSpec } from "./objective.ts";
 import type { SuppliedPart, Watcher } from "./planning/supplied-part.ts";
 import type { ProbeKind, ProbeSpec } from "./probe.ts";
 import type { Alerting } from "./records/alarm.ts";
+import type { SiteGoal } from "./records/site-effect.ts";
 import type { Rise } from "./rise.ts";
 import type { Runbook } from "./runbook/document.ts";
 import type { Machines, Values } from "./runbook/settings.ts";

@@ -1,10 +1,9 @@
 import type { Plan } from "../core/plan.ts";
-import type { Approval } from "../core/records/approval.ts";
+import type { Approval, PartOfExercise } from "../core/records/approval.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { Invocation } from "../core/records/invocation.ts";
 import type { Webhook } from "../core/records/notice.ts";
 import type { StepWatcher, WatchedRun } from "../core/step-watcher.ts";
-import type { PartOfExercise } from "../features/exercises/core/records/exercise.ts";
 import { RunAborted } from "./abort.ts";
 import type { OffsiteCopy } from "./offsite.ts";
 import type { PlaybookContext } from "./surroundings.ts";

@@ -5,6 +5,7 @@ import { parseNamed } from "../../app/target/use-target.ts";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
 import { EXIT } from "../../core/outcome.ts";
+import type { WeakSpot } from "../../core/records/weak-spot.ts";
 import { SITES_TYPE } from "../../core/sites/sites.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target/target-type.ts";
@@ -14,7 +15,7 @@ import {
   findRunDoubt,
   type OpenRunbook,
 } from "../../features/runbooks/app/participate.ts";
-import type { Doubt, WeakSpot } from "../../features/runbooks/core/records/runbook.ts";
+import type { Doubt } from "../../features/runbooks/core/records/runbook.ts";
 import {
   answerCommand,
   assessCommand,

@@ -4,7 +4,7 @@ import type { Io } from "../../app/io.ts";
 import type { RunDone } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import { STATUS_TEXT } from "../../features/exercises/measure/timeline.ts";
+import { STATUS_TEXT } from "../../core/records/drill-status.ts";
 import { featureRunViews } from "../../features/joined/run-views.ts";
 import type { Suite } from "../../report/run/suite.ts";
 import { printLines } from "../../text/layout.ts";

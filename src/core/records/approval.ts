@@ -91,3 +91,18 @@ export interface FreezeWindow {
 
 /** Returns the freeze windows that overlap a time span. Throws USAGE for an unreadable calendar. */
 export type FreezeWindows = (from: Date, until: Date) => readonly FreezeWindow[];
+
+/**
+ * Components of an exercise's digest, which let a single run prove that the approval covered it.
+ */
+export interface ExerciseDigests {
+  readonly content: string;
+  /** For each drill: its playbook, parameters, seed and cluster. */
+  readonly rules: readonly string[];
+}
+
+/** A run's reference to its exercise. Drills are numbered from 1. */
+export interface PartOfExercise extends ExerciseDigests {
+  readonly id: string;
+  readonly drill: number;
+}

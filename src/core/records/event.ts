@@ -2,10 +2,9 @@
 
 import type { WorkloadWatched } from "../../features/applications/core/records.ts";
 import type { BackupVerdict } from "../../features/backups/core/verdict.ts";
-import type { PartOfExercise } from "../../features/exercises/core/records/exercise.ts";
 import type { PredictionEvent } from "../../features/predictions/core/records.ts";
 import type { RunbookEvent } from "../../features/runbooks/core/records/runbook.ts";
-import type { SiteEffect, SiteEvent } from "../../features/sites/core/records.ts";
+import type { SiteEvent } from "../../features/sites/core/records.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { DataLedgerCheck } from "../data/data-ledger.ts";
@@ -20,7 +19,7 @@ import type { Rise } from "../rise.ts";
 import type { Environment } from "../target/environment.ts";
 import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
-import type { UsedApproval } from "./approval.ts";
+import type { PartOfExercise, UsedApproval } from "./approval.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
@@ -30,6 +29,7 @@ import type { PressureReading } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
 import type { FromMessage } from "./recorded.ts";
 import type { Rules } from "./rules.ts";
+import type { SiteEffect } from "./site-effect.ts";
 import type { Source } from "./source.ts";
 
 export interface ProbeRow {

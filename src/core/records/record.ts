@@ -2,7 +2,6 @@
 
 import type { WorkloadResult } from "../../features/applications/core/records.ts";
 import type { MarkedPrediction } from "../../features/predictions/core/records.ts";
-import type { Remark } from "../../features/runbooks/core/records/runbook.ts";
 import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
 import type { SitesResult } from "../../features/sites/core/records.ts";
 import type { DataLedgerCheck } from "../data/data-ledger.ts";
@@ -28,6 +27,7 @@ import type {
 import type { Finding, Remedy } from "./finding.ts";
 import type { PressureSummary } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
+import type { Remark } from "./remark.ts";
 
 /** A measured duration. Objectives are judged on `highMs`. */
 export interface Measured {

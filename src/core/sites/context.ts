@@ -1,7 +1,8 @@
 // The view that a drill has of the two sites.
 
-import type { SiteGoal, SiteSpec } from "../../features/sites/core/records.ts";
+import type { SiteSpec } from "../../features/sites/core/records.ts";
 import type { Text } from "../../text/say.ts";
+import type { SiteGoal } from "../records/site-effect.ts";
 import type { Target } from "../target/target.ts";
 
 /** Each function describes what is wrong, and returns null if nothing is. */

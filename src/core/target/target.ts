@@ -1,4 +1,3 @@
-import type { WeakSpot } from "../../features/runbooks/core/records/runbook.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { stableStringify } from "../../util/json.ts";
@@ -17,6 +16,7 @@ import type { AutoUndo } from "../plan.ts";
 import type { Approvers, FreezeWindows } from "../records/approval.ts";
 import type { WebhookSource } from "../records/notice.ts";
 import type { FromMessage } from "../records/recorded.ts";
+import type { WeakSpot } from "../records/weak-spot.ts";
 import type { CommandEffectReader } from "./command-effect.ts";
 import type { CredentialEnd } from "./credential-end.ts";
 import type { DiskReader } from "./disks.ts";

@@ -1,10 +1,9 @@
 // The opening of a suite or an exercise: one table for all its runs.
 
 import type { Outcome } from "../../core/outcome.ts";
+import { type DrillStatus, STATUS_TEXT } from "../../core/records/drill-status.ts";
 import { type Finding, findLead, isUrgent, rankFindings } from "../../core/records/finding.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import type { DrillResult } from "../../features/exercises/core/records/exercise.ts";
-import { STATUS_TEXT } from "../../features/exercises/measure/timeline.ts";
 import { joinSentences } from "../../measure/fold/words.ts";
 import { joinNames } from "../../text/lists.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
@@ -23,21 +22,21 @@ const MIN_SUBJECT_WIDTH = 12;
 
 export interface TabledRun {
   readonly name: string;
-  readonly status: DrillResult["status"];
+  readonly status: DrillStatus;
   /** Printed in the reader's language; null if it has none. */
   readonly record: RunRecord | null;
   /** The reason that it has no record. */
   readonly why?: Text | undefined;
 }
 
-export const STATUS_SIGN: Readonly<Record<DrillResult["status"], string>> = {
+export const STATUS_SIGN: Readonly<Record<DrillStatus, string>> = {
   ...OUTCOME_SIGN,
   skipped: "–",
   interrupted: "■",
   "not run": "·",
 };
 
-export function statusBadge(status: DrillResult["status"]): Inline {
+export function statusBadge(status: DrillStatus): Inline {
   return badge(
     hasOutcome(status) ? OUTCOME_TONE[status] : "none",
     STATUS_TEXT[status],
@@ -45,7 +44,7 @@ export function statusBadge(status: DrillResult["status"]): Inline {
   );
 }
 
-function hasOutcome(status: DrillResult["status"]): status is Outcome {
+function hasOutcome(status: DrillStatus): status is Outcome {
   return Object.hasOwn(OUTCOME_TONE, status);
 }
 

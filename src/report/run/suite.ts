@@ -1,8 +1,8 @@
 // Several runs of one command as a document.
 
 import type { Outcome } from "../../core/outcome.ts";
+import { tallyDrills } from "../../core/records/drill-status.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { tallyDrills } from "../../features/exercises/measure/fold.ts";
 import { featureSections } from "../../features/joined/sections.ts";
 import { counted, type Language, say } from "../../text/say.ts";
 import type { ReportDocument } from "../document/model.ts";

@@ -2,8 +2,8 @@
 // change the next one's victims.
 
 import type { Plan } from "../../core/plan.ts";
+import type { ExerciseDigests } from "../../core/records/approval.ts";
 import { recordField } from "../../core/records/recorded.ts";
-import type { ExerciseDigests } from "../../features/exercises/core/records/exercise.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";

@@ -2,10 +2,10 @@
 // counts as passed.
 import { lostWrites } from "../../../core/data/data-ledger.ts";
 import { exitCode, type Outcome } from "../../../core/outcome.ts";
+import { tallyDrills } from "../../../core/records/drill-status.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { sentence, storedEnglish } from "../../../text/layout.ts";
-import { listNames } from "../../../text/lists.ts";
-import { counted, say, type Text } from "../../../text/say.ts";
+import { say, type Text } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { haveSameFollower, runbookTimes } from "../../runbooks/measure/compare.ts";
 import {
@@ -20,7 +20,7 @@ import { foldCheck } from "./check.ts";
 import { type Deaths, describeFault } from "./death.ts";
 import { foldLimits } from "./limits.ts";
 import { proposeFindings } from "./proposals.ts";
-import { exerciseTimeline, STATUS_TEXT } from "./timeline.ts";
+import { exerciseTimeline } from "./timeline.ts";
 
 /** Run records by id, each up to the point pinned in the exercise's journal. */
 export type Runs = ReadonlyMap<string, RunRecord>;
@@ -175,16 +175,4 @@ function exerciseOutcome(drills: readonly DrillRecord<Text>[], cause: PauseCause
       statuses.every((status) => status === outcome),
     ) ?? "inconclusive"
   );
-}
-
-export function tallyDrills(drills: readonly Pick<DrillRecord, "status">[], leftOut: number): Text {
-  const others = drills.filter(({ status }) => status !== "passed");
-  const passed = say`${drills.length - others.length} of ${counted(drills.length, "drill")} passed`;
-  const rest = [
-    ...[...groupBy(others, ({ status }) => status)].map(
-      ([status, same]) => say`${same.length} ${STATUS_TEXT[status]}{@runs}`,
-    ),
-    ...(leftOut === 0 ? [] : [say`${leftOut} more can't run on this cluster`]),
-  ];
-  return sentence(rest.length === 0 ? passed : say`${passed}; ${listNames(rest)}`);
 }

@@ -1,28 +1,12 @@
 // Chronology of an exercise: sessions, drills, answers, notes and decisions.
 
+import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { storedEnglish } from "../../../text/layout.ts";
-import { type Message, say, type Text } from "../../../text/say.ts";
-import type {
-  Answer,
-  DrillResult,
-  ExerciseEvent,
-  ExerciseEvents,
-} from "../core/records/exercise.ts";
+import { say, type Text } from "../../../text/say.ts";
+import type { Answer, ExerciseEvent, ExerciseEvents } from "../core/records/exercise.ts";
 import type { TimelineEntry } from "../core/records/exercise-record.ts";
 import { type Deaths, describeFault } from "./death.ts";
-
-export const STATUS_TEXT: Readonly<Record<DrillResult["status"], Message>> = {
-  passed: say`passed`,
-  failed: say`failed`,
-  inconclusive: say`inconclusive`,
-  refused: say`refused`,
-  aborted: say`aborted`,
-  error: say`error`,
-  skipped: say`skipped`,
-  interrupted: say`interrupted`,
-  "not run": say`not run`,
-};
 
 const ANSWER_TEXT = {
   go: (drill: number) => say`Go for drill ${drill}`,

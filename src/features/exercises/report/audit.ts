@@ -1,5 +1,6 @@
 // What an auditor asks of an exercise: its limits, open findings, controls and signature.
 
+import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
 import { SEVERITY_TEXT } from "../../../report/terms.ts";
 import { sentence } from "../../../text/layout.ts";
 import { joinTexts, listNames } from "../../../text/lists.ts";
@@ -9,7 +10,6 @@ import { SEVERITIES } from "../../readiness/core/records.ts";
 import type { ExerciseCheck } from "../core/records/exercise.ts";
 import type { FoldedExercise, LimitRecord } from "../core/records/exercise-record.ts";
 import type { Runs } from "../measure/fold.ts";
-import { STATUS_TEXT } from "../measure/timeline.ts";
 
 type Rows = readonly (readonly Text[])[];
 

@@ -1,4 +1,6 @@
 // A live board for screen sharing: active faults and their age, the next drill, and how to stop.
+
+import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
 import type { RunEvent } from "../../../core/records/event.ts";
 import { changesCluster } from "../../../measure/fold/steps.ts";
 import { cutColumns } from "../../../report/columns.ts";
@@ -12,7 +14,6 @@ import { joinNames } from "../../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import type { FoldedExercise } from "../core/records/exercise-record.ts";
-import { STATUS_TEXT } from "../measure/timeline.ts";
 import { clockTime, exerciseEnvironment } from "./summary.ts";
 
 /** Keeps the board within 24 lines. */

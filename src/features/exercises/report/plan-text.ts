@@ -2,6 +2,7 @@
 // printed here.
 
 import type { PlannedStep } from "../../../core/plan.ts";
+import type { Danger } from "../../../core/planning/danger.ts";
 import { approvalTarget } from "../../../core/records/approval.ts";
 import { thresholdText } from "../../../measure/fold/words.ts";
 import { formatInstant, formatJson } from "../../../report/format.ts";
@@ -18,7 +19,7 @@ import { messageText } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { isObject } from "../../../util/json.ts";
 import { plannedLines } from "../../predictions/report/text.ts";
-import type { Danger, ExercisePlan, PlannedDrill, PlannedLimit } from "../core/records/exercise.ts";
+import type { ExercisePlan, PlannedDrill, PlannedLimit } from "../core/records/exercise.ts";
 import { briefFacts } from "./summary.ts";
 
 const DANGER_TEXT: Readonly<Record<Danger, string>> = {

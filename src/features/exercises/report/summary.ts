@@ -1,6 +1,7 @@
 // Content shared by all formats of an exercise report.
 
 import type { Verdict } from "../../../core/outcome.ts";
+import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
 import { bareVerdict, formatInstant, thresholdValue } from "../../../report/format.ts";
 import { ENVIRONMENT_TEXT } from "../../../report/terms.ts";
@@ -13,7 +14,6 @@ import type { ExerciseBrief } from "../core/records/exercise.ts";
 import type { DrillRecord, FoldedExercise } from "../core/records/exercise-record.ts";
 import { type Review, type ReviewFinding, SEVERITIES } from "../core/records/review.ts";
 import type { Runs } from "../measure/fold.ts";
-import { STATUS_TEXT } from "../measure/timeline.ts";
 import { limitRemarks } from "./audit.ts";
 
 export interface ShownExercise {

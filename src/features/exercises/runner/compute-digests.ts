@@ -1,7 +1,8 @@
+import type { ExerciseDigests } from "../../../core/records/approval.ts";
 import { ruleDigest } from "../../../runner/plan/rule.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { stableStringify } from "../../../util/json.ts";
-import type { ExerciseDigests, ExercisePlan } from "../core/records/exercise.ts";
+import type { ExercisePlan } from "../core/records/exercise.ts";
 
 export function computeDigests(exercise: ExercisePlan): ExerciseDigests {
   return {

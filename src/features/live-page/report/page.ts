@@ -1,6 +1,7 @@
 // The fixed frame of the live page. It holds nothing of the run, and updates never touch its form
 // or its Stop button.
 import type { Outcome } from "../../../core/outcome.ts";
+import { MAX_REMARK_LENGTH } from "../../../core/records/remark.ts";
 import { markup, trusted } from "../../../report/html/markup.ts";
 import { htmlPage } from "../../../report/html/page.ts";
 import { list, outcomeBadge } from "../../../report/html/parts.ts";
@@ -8,7 +9,6 @@ import { styleSheet } from "../../../report/html/style.ts";
 import { textures } from "../../../report/svg/defs.ts";
 import { storedEnglish } from "../../../text/layout.ts";
 import { type Language, messageText, say } from "../../../text/say.ts";
-import { MAX_REMARK_LENGTH } from "../../runbooks/core/records/runbook.ts";
 import { CONTENT_STYLE } from "../../runbooks/report/html.ts";
 import { banner } from "./status.ts";
 

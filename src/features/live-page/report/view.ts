@@ -1,5 +1,7 @@
 // The changing regions of the live page, by element id. Pure, and the same for every viewer.
 
+import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
+import type { Remark } from "../../../core/records/remark.ts";
 import { collect } from "../../../measure/fold/collect.ts";
 import { environmentWord } from "../../../report/format.ts";
 import { type Markup, markup, NOTHING } from "../../../report/html/markup.ts";
@@ -8,9 +10,7 @@ import { progressLine } from "../../../report/progress/progress.ts";
 import { storedEnglish } from "../../../text/layout.ts";
 import { type Language, say, type Text } from "../../../text/say.ts";
 import type { FoldedExercise } from "../../exercises/core/records/exercise-record.ts";
-import { STATUS_TEXT } from "../../exercises/measure/timeline.ts";
 import { exerciseEnvironment } from "../../exercises/report/summary.ts";
-import type { Remark } from "../../runbooks/core/records/runbook.ts";
 import { isAmendment } from "../../runbooks/measure/answers.ts";
 import { describeAmendment } from "../../runbooks/report/progress.ts";
 import { traceSites } from "../../sites/measure/fold.ts";

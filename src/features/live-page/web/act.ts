@@ -4,17 +4,13 @@
 import { dirname } from "node:path";
 import { z } from "zod";
 import { createError } from "../../../core/errors.ts";
+import { MAX_REMARK_LENGTH, type Remark } from "../../../core/records/remark.ts";
 import { say } from "../../../text/say.ts";
 import { parseJson } from "../../../util/json.ts";
 import { lastStep } from "../../exercises/core/records/exercise.ts";
 import { appendExercise } from "../../exercises/journal/exercise-journal.ts";
 import { recordAnswer } from "../../exercises/runner/question.ts";
-import {
-  ASSESSMENTS,
-  MAX_REMARK_LENGTH,
-  type Remark,
-  STAGE_ANSWERS,
-} from "../../runbooks/core/records/runbook.ts";
+import { ASSESSMENTS, STAGE_ANSWERS } from "../../runbooks/core/records/runbook.ts";
 import { toAmendment } from "../../runbooks/runner/amend.ts";
 import { openInbox } from "../../runbooks/runner/inbox.ts";
 import { findAmendable } from "../report/amend.ts";

@@ -3,17 +3,13 @@
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { createError } from "../../../core/errors.ts";
+import { MAX_REMARK_LENGTH, type Remark } from "../../../core/records/remark.ts";
 import { inboxFolder } from "../../../runner/state.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { randomHex } from "../../../util/random.ts";
-import {
-  type Amendment,
-  MAX_REMARK_LENGTH,
-  type Remark,
-  type StageAnswer,
-} from "../core/records/runbook.ts";
+import type { Amendment, StageAnswer } from "../core/records/runbook.ts";
 
 export type Question = Pick<StageAnswer, "step" | "stage">;
 

@@ -1,10 +1,10 @@
 // Journals what is fragile about etcd after a runbook. It never changes the verdict.
 import { recordField } from "../../../core/records/recorded.ts";
+import type { WeakSpot } from "../../../core/records/weak-spot.ts";
 import { type ActContext, appendIfPossible } from "../../../runner/acts.ts";
 import { say } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { deadline } from "../../../util/clock.ts";
-import type { WeakSpot } from "../core/records/runbook.ts";
 
 /** Short, because the safety net may be waiting. */
 const READ_MS = 15_000;

@@ -18,20 +18,6 @@ export interface SiteSpec {
  * no write.
  */
 export type SiteRole = "writer" | "standby" | "readOnly" | "blocked" | "unreachable";
-export type SiteGoal = "writer" | "standby";
-
-export type Fence = { readonly check: readonly string[]; readonly lift: readonly string[] };
-
-/** The part that a step plays in a switch. */
-export type SiteEffect = {
-  readonly cuts?: {
-    readonly customers: boolean;
-    readonly replication: boolean;
-    readonly isStateless: boolean;
-  };
-  readonly fence?: Fence;
-  readonly becomes?: SiteGoal | undefined;
-};
 
 /** Consecutive answers of one probe from one place. Times are ms since the run's start. */
 export interface Answers {

@@ -1,8 +1,8 @@
 // CloudNativePG demotes a site by stopping it until its last WAL file is archived, and rejects any
 // change of role meanwhile. With a failing archive, neither site can be made the writer.
 
+import type { Fence } from "../../../core/records/site-effect.ts";
 import { type Message, say } from "../../../text/say.ts";
-import type { Fence } from "../core/records.ts";
 
 /** Read from the commands, because users' copies of the playbook have no other mark. */
 export function isDemotion({ check, lift }: Fence): boolean {

@@ -1,6 +1,6 @@
 // How far a switch got, by its journal. A fence has no undo, so the open intents don't show that.
 import type { RunEvent } from "../../../core/records/event.ts";
-import type { Fence } from "../core/records.ts";
+import type { Fence } from "../../../core/records/site-effect.ts";
 
 /** The last fence of each site, the newest last. */
 export function listFences(events: readonly RunEvent[]): ReadonlyMap<string, Fence> {

@@ -2,6 +2,7 @@
 import type { Playbook, Registry } from "../../../core/playbook.ts";
 import type { StepIntent } from "../../../core/records/event.ts";
 import { recordField } from "../../../core/records/recorded.ts";
+import type { Fence } from "../../../core/records/site-effect.ts";
 import type { SiteObserver } from "../../../core/sites/context.ts";
 import { siteTarget } from "../../../core/sites/sites.ts";
 import type { Journal } from "../../../journal/journal.ts";
@@ -14,7 +15,7 @@ import type { StepObserver } from "../../../runner/steps/context.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { holdsWithin } from "../../../util/holds-within.ts";
-import { type Fence, SITE_LEDGER, type SiteEvent, type SiteRole } from "../core/records.ts";
+import { SITE_LEDGER, type SiteEvent, type SiteRole } from "../core/records.ts";
 import { openBook } from "../probes/book.ts";
 import { startSiteLedger } from "../probes/ledger.ts";
 import { logAnswers } from "./answers.ts";

@@ -1,9 +1,10 @@
 // The part that each step of a method plays in a switch.
 import type { MethodStep, Playbook, Registry } from "../../../core/playbook.ts";
+import type { SiteEffect } from "../../../core/records/site-effect.ts";
 import type { SiteContext, SiteObserver } from "../../../core/sites/context.ts";
 import { siteTarget } from "../../../core/sites/sites.ts";
 import type { Target } from "../../../core/target/target.ts";
-import { SITE_LEDGER, type SiteEffect } from "../core/records.ts";
+import { SITE_LEDGER } from "../core/records.ts";
 import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
 
 export interface SiteStep extends SiteEffect {

@@ -4,6 +4,7 @@
 import { commandExit } from "../../../core/operations/commands.ts";
 import type { RunEvent, StepIntent } from "../../../core/records/event.ts";
 import { recordField } from "../../../core/records/recorded.ts";
+import type { Fence } from "../../../core/records/site-effect.ts";
 import type { Surroundings } from "../../../core/target/surroundings.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { type Journal, readJournal } from "../../../journal/journal.ts";
@@ -14,7 +15,6 @@ import { type Message, say, type Text } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { sleep } from "../../../util/clock.ts";
 import { shellWords } from "../../../util/shell-words.ts";
-import type { Fence } from "../core/records.ts";
 import type { DatabaseFacts } from "../probes/databases.ts";
 import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
 import { describeIdleSlots, isSeenFollowing } from "./aftermath.ts";

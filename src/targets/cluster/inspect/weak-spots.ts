@@ -7,8 +7,8 @@ import {
 } from "../../../core/etcd/durability.ts";
 import { describeSplit } from "../../../core/etcd/voters.ts";
 import { recordField } from "../../../core/records/recorded.ts";
+import type { WeakSpot } from "../../../core/records/weak-spot.ts";
 import { findMember, type MemberView } from "../../../core/target/view.ts";
-import type { WeakSpot } from "../../../features/runbooks/core/records/runbook.ts";
 import type { FoundEtcd } from "../../../nodes/layouts/layout.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";

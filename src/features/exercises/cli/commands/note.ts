@@ -10,10 +10,10 @@ import {
 import { KEY_OPTION, PARTICIPANT_OPTIONS } from "../../../../cli/run-flags.ts";
 import { createError, FiredrillError } from "../../../../core/errors.ts";
 import { EXIT } from "../../../../core/outcome.ts";
+import { MAX_REMARK_LENGTH } from "../../../../core/records/remark.ts";
 import { listActive } from "../../../../runner/state.ts";
 import { ENGLISH, say } from "../../../../text/say.ts";
 import { addRemark } from "../../../runbooks/app/participate.ts";
-import { MAX_REMARK_LENGTH } from "../../../runbooks/core/records/runbook.ts";
 import { currentExercise, shownExercise } from "../../app/current-exercise.ts";
 import { exerciseSigner } from "../../app/signer.ts";
 import { lastStep } from "../../core/records/exercise.ts";

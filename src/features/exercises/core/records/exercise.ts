@@ -2,9 +2,10 @@
 // runs; each run keeps its own.
 import { z } from "zod";
 import type { ObjectiveSpec } from "../../../../core/objective.ts";
-import type { Outcome } from "../../../../core/outcome.ts";
 import type { Plan } from "../../../../core/plan.ts";
+import type { Danger } from "../../../../core/planning/danger.ts";
 import type { UsedApproval } from "../../../../core/records/approval.ts";
+import type { DrillStatus } from "../../../../core/records/drill-status.ts";
 import type { Environment } from "../../../../core/target/environment.ts";
 import type { Text } from "../../../../text/say.ts";
 import type { Severity } from "../../../readiness/core/records.ts";
@@ -63,9 +64,6 @@ export type ExerciseBrief = Readonly<z.infer<typeof briefShape>>;
 export function assumptionText(stated: ExerciseBrief["assumptions"][number]): string {
   return typeof stated === "string" ? stated : stated.assumption;
 }
-
-/** A loss that a drill causes on purpose. */
-export type Danger = "data" | "quorum" | "api";
 
 /** An objective's limit, and who chose it. */
 export interface PlannedLimit {
@@ -159,21 +157,6 @@ export function isExercisePlan(value: unknown): value is ExercisePlan {
   return planShape.safeParse(value).success;
 }
 
-/**
- * Components of an exercise's digest, which let a single run prove that the approval covered it.
- */
-export interface ExerciseDigests {
-  readonly content: string;
-  /** For each drill: its playbook, parameters, seed and cluster. */
-  readonly rules: readonly string[];
-}
-
-/** A run's reference to its exercise. Drills are numbered from 1. */
-export interface PartOfExercise extends ExerciseDigests {
-  readonly id: string;
-  readonly drill: number;
-}
-
 export const ANSWERS = ["go", "skip", "stop"] as const;
 export type Answer = (typeof ANSWERS)[number];
 
@@ -192,7 +175,7 @@ export interface ExerciseResult {
 
 export interface DrillResult {
   readonly playbook: string;
-  readonly status: Outcome | "skipped" | "interrupted" | "not run";
+  readonly status: DrillStatus;
   /** By objective; 0 where no interruption was seen. */
   readonly recoveriesMs: Readonly<Record<string, number>>;
   readonly lostWrites: number | null;

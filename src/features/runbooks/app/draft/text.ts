@@ -1,5 +1,6 @@
 // The YAML of a playbook that drills a runbook.
 
+import type { Danger } from "../../../../core/planning/danger.ts";
 import {
   commandBlocks,
   type Runbook,
@@ -8,7 +9,6 @@ import {
 import { MACHINE_GROUPS, VALUE_SOURCES } from "../../../../core/runbook/settings.ts";
 import type { Environment } from "../../../../core/target/environment.ts";
 import { redact } from "../../../../util/redact.ts";
-import type { Danger } from "../../../exercises/core/records/exercise.ts";
 import { matchesKey } from "../../core/steps.ts";
 import { findPlaceholders } from "../../placeholders.ts";
 import type { Clue, Fault } from "./fault.ts";

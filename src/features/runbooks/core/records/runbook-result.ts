@@ -1,4 +1,6 @@
 // A runbook in run.json. Times that end in `AtMs` count from the run's start.
+
+import type { WeakSpot } from "../../../../core/records/weak-spot.ts";
 import type {
   Amendment,
   BlockRan,
@@ -6,7 +8,6 @@ import type {
   RunbookStarted,
   Stage,
   StageAnswer,
-  WeakSpot,
 } from "./runbook.ts";
 
 /** A stage that was reached. Until it is answered, it has no `answer` and `tookMs` is null. */

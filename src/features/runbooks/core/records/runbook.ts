@@ -2,6 +2,8 @@
 // following the runbook.
 
 import type { FromMessage } from "../../../../core/records/recorded.ts";
+import type { Remark } from "../../../../core/records/remark.ts";
+import type { WeakSpot } from "../../../../core/records/weak-spot.ts";
 import type { Piece } from "../../../../core/runbook/content.ts";
 import type { RunbookStep } from "../../../../core/runbook/document.ts";
 
@@ -12,7 +14,6 @@ import type { RunbookStep } from "../../../../core/runbook/document.ts";
 export type Stage = "notice" | "decide" | number;
 
 export const STAGE_ANSWERS = ["done", "skipped", "other"] as const;
-export const MAX_REMARK_LENGTH = 2000;
 
 export interface StageAnswer {
   readonly step: string;
@@ -61,13 +62,6 @@ export interface DoubtRaised extends Doubt {
 export type Amendment =
   | { readonly type: "runbook.corrected"; readonly data: StageAnswer }
   | { readonly type: "runbook.assessed"; readonly data: Assessment };
-
-/** A participant's note on any run. */
-export interface Remark {
-  readonly kind: "note" | "decision";
-  readonly text: string;
-  readonly by: string;
-}
 
 /**
  * A step with its placeholders filled in, except those that differ by machine. A blind run leaves
@@ -138,21 +132,6 @@ export interface RunbookEnded extends FromMessage {
   readonly at: { readonly stage: number; readonly line: number } | null;
   /** A clause. */
   readonly because: string;
-}
-
-/** Something that works now, but will break at a restart, an upgrade or a join. */
-export interface WeakSpot extends FromMessage {
-  readonly kind:
-    | "peer-url"
-    | "data-ephemeral"
-    | "data-temporary"
-    | "upgrade-reverts"
-    | "forced"
-    | "second-manifest"
-    | "unchecked";
-  readonly severity: "high" | "medium" | "low";
-  /** The cause and its cure. */
-  readonly what: string;
 }
 
 export type RunbookEvent =
