@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { BackupVerdict, EarlierRehearsal } from "../features/backups/core/verdict.ts";
+import type { EarlierRehearsal } from "../features/backups/core/verdict.ts";
 import type { NodeFault } from "../features/predictions/core/records.ts";
 import type { Message, Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
@@ -154,8 +154,6 @@ export interface Proof extends FromMessage {
    * outlasts the RTO.
    */
   readonly awaitsCluster?: true;
-  /** For a rehearsal, the verdict that determines `proved` and `failed`. */
-  readonly backup?: BackupVerdict;
 }
 
 export interface HoldReading {

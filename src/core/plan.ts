@@ -1,7 +1,6 @@
 // A run's plan, resolved against the live target. It is printed, approved and recorded before
 // anything happens. runner/plan/digest.ts lists the fields that an approval covers.
 
-import type { PredictedLoss } from "../features/predictions/core/records.ts";
 import type { Json } from "../util/json.ts";
 import type { Pair } from "./etcd/partition.ts";
 import type { FaultGoal } from "./fault-goal.ts";
@@ -113,8 +112,6 @@ export interface PlannedStep {
   readonly notes?: readonly string[];
   /** Things that exist only on these nodes. Not part of the digest. */
   readonly stands?: readonly AtRisk[];
-  /** Only with `plan --predict`. Not part of the digest. */
-  readonly prediction?: PredictedLoss;
   readonly runbook?: PlannedRunbook;
   /** Set if people follow it, except in plans up to 0.4. */
   readonly runbookListings?: readonly PlannedListing[];

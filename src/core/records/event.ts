@@ -1,10 +1,5 @@
 // Journal events, one per line. The journal is the only source of truth for a run.
 
-import type { WorkloadWatched } from "../../features/applications/core/records.ts";
-import type { BackupVerdict } from "../../features/backups/core/verdict.ts";
-import type { PredictionEvent } from "../../features/predictions/core/records.ts";
-import type { RunbookEvent } from "../../features/runbooks/core/records/runbook.ts";
-import type { SiteEvent } from "../../features/sites/core/records.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { DataLedgerCheck } from "../data/data-ledger.ts";
@@ -28,6 +23,7 @@ import type { LeasesChecked } from "./node-leases.ts";
 import type { PressureReading } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
 import type { FromMessage } from "./recorded.ts";
+import type { Remark } from "./remark.ts";
 import type { Rules } from "./rules.ts";
 import type { SiteEffect } from "./site-effect.ts";
 import type { Source } from "./source.ts";
@@ -127,10 +123,14 @@ export interface SentinelCheck extends FromMessage {
   readonly hashesAgree: boolean;
 }
 
-export type EventBody =
-  | RunbookEvent
-  | SiteEvent
-  | PredictionEvent
+/** Each feature adds the union of its events, by declaration merging. */
+export interface EventsByOwner {
+  readonly core: CoreEvent;
+}
+
+export type EventBody = EventsByOwner[keyof EventsByOwner];
+
+export type CoreEvent =
   | { readonly type: "run.started"; readonly data: RunStarted }
   | {
       readonly type: "plan.resolved";
@@ -158,7 +158,6 @@ export type EventBody =
       };
     }
   | { readonly type: "probe.placed"; readonly data: ProbePlaced }
-  | { readonly type: "workload.watched"; readonly data: WorkloadWatched }
   | { readonly type: "probe.clock"; readonly data: ProbeClock }
   | { readonly type: "probe.skipped"; readonly data: ProbeSkipped }
   | {
@@ -294,6 +293,7 @@ export type EventBody =
       };
     }
   | { readonly type: "note"; readonly data: Note }
+  | { readonly type: "remark"; readonly data: Remark }
   | {
       readonly type: "recover.started";
       readonly data: FromMessage & { readonly by: string; readonly reason: string };
@@ -325,8 +325,6 @@ export interface CheckedEffect {
    * The procedure ran but did not complete, which is a finding rather than an inconclusive result.
    */
   readonly failed?: boolean;
-  /** Rehearsals only; absent up to 0.3.0. */
-  readonly backup?: BackupVerdict;
   readonly before: Json;
   readonly after: Json;
 }

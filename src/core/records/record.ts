@@ -1,9 +1,5 @@
 // run.json, computed from a journal. Every report is derived from it and adds no facts.
 
-import type { WorkloadResult } from "../../features/applications/core/records.ts";
-import type { MarkedPrediction } from "../../features/predictions/core/records.ts";
-import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
-import type { SitesResult } from "../../features/sites/core/records.ts";
 import type { DataLedgerCheck } from "../data/data-ledger.ts";
 import type { FaultGoal } from "../fault-goal.ts";
 import type { RecoveryKind } from "../fields.ts";
@@ -257,7 +253,10 @@ export interface ObjectiveResult<Words = string> {
   readonly because: Words;
 }
 
-/** `Words` is `Text` when computed from the journal, and `string` once rendered in a language. */
+/**
+ * `Words` is `Text` when computed from the journal, and `string` once rendered in a language.
+ * Features add optional fields by declaration merging.
+ */
 export interface RunRecord<Words = string> {
   readonly schema: "firedrill.dev/run/v1";
   readonly run: RunStarted;
@@ -291,19 +290,11 @@ export interface RunRecord<Words = string> {
   readonly steps: readonly StepResult<Words>[];
   /** Absent if the run saw none. */
   readonly harms?: readonly SettledHarm<Words>[];
-  /** Absent if no runbook was started. */
-  readonly runbooks?: readonly RunbookResult<Words>[];
   /** Participants' notes and decisions; absent without any. */
   readonly remarks?: readonly (Remark & { readonly atMs: number })[];
-  /** Only for a playbook with two sites. */
-  readonly sites?: SitesResult;
   readonly probes: readonly ProbeSummary[];
   /** Absent if there was no application probe. */
   readonly customers?: readonly CustomerView<Words>[];
-  /** Absent unless a probe watched an application's workloads through a fault. */
-  readonly workloads?: readonly WorkloadResult<Words>[];
-  /** Absent unless the plan had a prediction. It is not evidence, and no verdict reads it. */
-  readonly predictions?: readonly MarkedPrediction[];
   /** Leaders and lease holders, as recorded in the journal. */
   readonly leaders: readonly LeaderLine[];
   /** Alarm stages in time order; absent if no objective tracks an alarm. */

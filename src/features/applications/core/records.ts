@@ -88,3 +88,16 @@ export interface WorkloadResult<Words = string> {
   /** Empty unless the verdict is "missed". */
   readonly causes: readonly LikelyCause<Words>[];
 }
+
+declare module "../../../core/records/event.ts" {
+  interface EventsByOwner {
+    readonly applications: { readonly type: "workload.watched"; readonly data: WorkloadWatched };
+  }
+}
+
+declare module "../../../core/records/record.ts" {
+  interface RunRecord<Words> {
+    /** Absent unless a probe watched an application's workloads through a fault. */
+    readonly workloads?: readonly WorkloadResult<Words>[];
+  }
+}

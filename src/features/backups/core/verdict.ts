@@ -131,3 +131,17 @@ export function blockingAnswers({ answers }: BackupVerdict): readonly BackupAnsw
 export function readVerdict(value: unknown): BackupVerdict | null {
   return shape.safeParse(value).data ?? null;
 }
+
+declare module "../../../core/records/event.ts" {
+  interface CheckedEffect {
+    /** Rehearsals only; absent up to 0.3.0. */
+    readonly backup?: BackupVerdict;
+  }
+}
+
+declare module "../../../core/drill.ts" {
+  interface Proof {
+    /** For a rehearsal, the verdict that determines `proved` and `failed`. */
+    readonly backup?: BackupVerdict;
+  }
+}

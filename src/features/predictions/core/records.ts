@@ -166,3 +166,23 @@ export interface MarkedPrediction {
   /** Workloads that were expected to be unaffected, and were. */
   readonly unaffected: number;
 }
+
+declare module "../../../core/records/event.ts" {
+  interface EventsByOwner {
+    readonly predictions: PredictionEvent;
+  }
+}
+
+declare module "../../../core/records/record.ts" {
+  interface RunRecord<Words> {
+    /** Absent unless the plan had a prediction. It is not evidence, and no verdict reads it. */
+    readonly predictions?: readonly MarkedPrediction[];
+  }
+}
+
+declare module "../../../core/plan.ts" {
+  interface PlannedStep {
+    /** Only with `plan --predict`. Not part of the digest. */
+    readonly prediction?: PredictedLoss;
+  }
+}

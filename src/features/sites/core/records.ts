@@ -117,3 +117,16 @@ export interface SitesResult {
   readonly noStandbyMs: number;
   readonly continues: EarlierSwitch | null;
 }
+
+declare module "../../../core/records/event.ts" {
+  interface EventsByOwner {
+    readonly sites: SiteEvent;
+  }
+}
+
+declare module "../../../core/records/record.ts" {
+  interface RunRecord<Words> {
+    /** Only for a playbook with two sites. */
+    readonly sites?: SitesResult;
+  }
+}

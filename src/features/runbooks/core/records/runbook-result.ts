@@ -58,3 +58,10 @@ export interface RunbookTimes extends Pick<RunbookStarted, "file" | "sha256" | "
 export interface StageTime extends Pick<StageResult, "stage" | "tookMs" | "answer"> {
   readonly title: string;
 }
+
+declare module "../../../../core/records/record.ts" {
+  interface RunRecord<Words> {
+    /** Absent if no runbook was started. */
+    readonly runbooks?: readonly RunbookResult<Words>[];
+  }
+}

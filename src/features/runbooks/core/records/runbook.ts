@@ -145,3 +145,9 @@ export type RunbookEvent =
   | { readonly type: "runbook.health"; readonly data: RunbookHealth }
   | { readonly type: "runbook.ended"; readonly data: RunbookEnded }
   | { readonly type: "remark"; readonly data: Remark };
+
+declare module "../../../../core/records/event.ts" {
+  interface EventsByOwner {
+    readonly runbooks: RunbookEvent;
+  }
+}
