@@ -23,6 +23,7 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   "plan-notes": ["PlanNotes", "report/plan-notes.ts"],
 
   // Commands and the library.
+  "folder-kinds": ["FolderKind", "app/run/folder-kind.ts"],
   "result-parts": ["ResultPart", "api/result-part.ts"],
   "report-stores": ["ReportStore", "app/report-store.ts"],
   "run-views": ["RunView", "cli/print/run-view.ts"],

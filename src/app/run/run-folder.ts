@@ -1,10 +1,11 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { createError } from "../../core/errors.ts";
-import { isExercise } from "../../features/exercises/journal/exercise-journal.ts";
+import { featureFolderKinds } from "../../features/joined/folder-kinds.ts";
 import { say } from "../../text/say.ts";
 import { isFolder } from "../../util/files/is-folder.ts";
 import type { Io } from "../io.ts";
+import type { FolderKind } from "./folder-kind.ts";
 
 /** Throws RUN_UNKNOWN unless the reports folder exists. */
 export function expectFolder(io: Pick<Io, "cwd">, dir: string): void {
@@ -26,7 +27,7 @@ export function expectFolder(io: Pick<Io, "cwd">, dir: string): void {
 /** Finds a run's folder by path, id or id suffix. Throws RUN_UNKNOWN unless exactly one matches. */
 export function runFolder(io: Io, run: string, reportsDir: string): string {
   const path = resolve(io.cwd, run);
-  if (existsSync(join(path, "events.jsonl")) || isExercise(path)) return path;
+  if (existsSync(join(path, "events.jsonl")) || findFolderKind(path) !== undefined) return path;
   const names = isFolder(reportsDir)
     ? readdirSync(reportsDir).filter((name) => name === run || name.endsWith(`-${run}`))
     : [];
@@ -37,4 +38,9 @@ export function runFolder(io: Io, run: string, reportsDir: string): string {
     say`no run "${run}"`,
     say`give the path of a run folder (one that contains events.jsonl); look in ${relative(io.cwd, reportsDir) || "."}`,
   );
+}
+
+/** Undefined for the folder of a single run. */
+export function findFolderKind(dir: string): FolderKind | undefined {
+  return featureFolderKinds.find(({ matches }) => matches(dir));
 }

@@ -5,10 +5,8 @@ import { readSignatures } from "../../evidence/approval/signed-then.ts";
 import type { KnownKey } from "../../evidence/known-keys.ts";
 import { verifyFolder } from "../../evidence/verify/folder.ts";
 import type { VerifyResult } from "../../evidence/verify/result.ts";
-import { exerciseRunFolders, verifyExercise } from "../../features/exercises/evidence/verify.ts";
-import { isExercise } from "../../features/exercises/journal/exercise-journal.ts";
 import type { Io } from "../io.ts";
-import { runFolder } from "../run/run-folder.ts";
+import { findFolderKind, runFolder } from "../run/run-folder.ts";
 
 export interface VerifyOptions {
   readonly keys: readonly KnownKey[];
@@ -34,9 +32,7 @@ export async function verifyEvidence(
       approval: { signatures, allowedSigners },
     });
   };
-  return isExercise(dir)
-    ? verifyExercise(dir, keys, await Promise.all(exerciseRunFolders(dir).map(verifyRun)))
-    : verifyRun(dir);
+  return await (findFolderKind(dir)?.verify(dir, keys, verifyRun) ?? verifyRun(dir));
 }
 
 /** Resolves a run's folder, even one that has lost its journal. */

@@ -2,11 +2,10 @@ import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { writeRunReports } from "../../../app/run/reports.ts";
 import { resolveReportsDir } from "../../../app/run/resolve-reports-dir.ts";
-import { runFolder } from "../../../app/run/run-folder.ts";
+import { findFolderKind, runFolder } from "../../../app/run/run-folder.ts";
 import { loadSigner } from "../../../app/signing.ts";
 import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import { isExercise } from "../../../features/exercises/journal/exercise-journal.ts";
 import { printLines } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";
@@ -65,14 +64,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw createError("USAGE", say`no run was specified`, say`name its folder`);
   const language = await languageFor(io, help, options);
   const { renderRun, reportPage, samplesCsv } = await import("../../../evidence/reports.ts");
-  const { renderExercise, writeExercise } = await import(
-    "../../../features/exercises/evidence/files.ts"
-  );
   if (format !== undefined) {
     if (runs.length !== 1)
       throw createError("USAGE", say`--format takes only one run`, say`name one folder`);
     const dir = runFolder(io, runs[0] ?? "", reportsDir);
-    if (isExercise(dir)) io.stdout.write(renderExercise(dir, format, language));
+    const kind = findFolderKind(dir);
+    if (kind !== undefined) io.stdout.write(await kind.render(dir, format, language));
     else if (format === "csv") printAll(io, samplesCsv(dir));
     else io.stdout.write(renderRun(dir, format, language));
     return EXIT.passed;
@@ -86,9 +83,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   };
   for (const run of runs) {
     const dir = runFolder(io, run, reportsDir);
-    const verdict = isExercise(dir)
-      ? writeExercise(dir, signer, language, warn).record.verdict
-      : await writeRun(dir);
+    const verdict = await (findFolderKind(dir)?.write(dir, signer, language, warn) ??
+      writeRun(dir));
     io.stdout.write(
       printLines(
         [say`${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}: ${verdict}`],

@@ -4,6 +4,7 @@ import { emit, type Io } from "../../../app/io.ts";
 import type { RunDone } from "../../../app/run/run-many.ts";
 import { createError, errorText } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
+import type { Watcher } from "../../../core/planning/supplied-part.ts";
 import { RunAborted } from "../../../runner/abort.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
@@ -18,14 +19,7 @@ import type { Ending, FromWeb, Links, WebSetup } from "../web/protocol.ts";
 /** A frozen viewer must not keep the command from ending. */
 const DELIVER_WITHIN_MS = 5000;
 
-export interface LivePage extends AsyncDisposable {
-  /** Run with this, so that Stop also works before and between runs. */
-  readonly io: Io;
-  /** Sets what the page becomes when it is disposed. */
-  readonly show: (result: readonly RunDone[] | ExerciseResult) => void;
-}
-
-export async function openLivePage(io: Io, options: Omit<WebSetup, "home">): Promise<LivePage> {
+export async function openLivePage(io: Io, options: Omit<WebSetup, "home">): Promise<Watcher> {
   const { language, isBlind } = options;
   const workerData: WebSetup = { ...options, home: io.home };
   const { worker, end } = startThread(programFile("web/worker"), {
