@@ -192,7 +192,7 @@ async function exercise(
   const suite = suitePath(folder, named.name);
   refuseExisting(io, [suite]);
   const { chooseBackups } = await import("../../features/exercises/cli/init/backups.ts");
-  const { chooseKey } = await import("../init/signing-key.ts");
+  const { chooseKey } = await import("../../features/exercises/cli/init/signing-key.ts");
   const backups = await chooseBackups(io, options.text("backups"));
   const key = options.on("unsigned") ? null : chooseKey(io, options.text("key"));
   await using target = await openTarget(io, named, io.interrupted);

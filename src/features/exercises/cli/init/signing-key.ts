@@ -1,11 +1,11 @@
 // Sets up the key that will sign an exercise, for `init --for`.
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { Io } from "../../app/io.ts";
-import { loadSigner } from "../../app/signing.ts";
-import { makeKeyFiles, showKey } from "../../evidence/key-files.ts";
-import { say } from "../../text/say.ts";
-import type { Draft } from "./write-draft.ts";
+import type { Io } from "../../../../app/io.ts";
+import { loadSigner } from "../../../../app/signing.ts";
+import type { Draft } from "../../../../cli/init/write-draft.ts";
+import { makeKeyFiles, showKey } from "../../../../evidence/key-files.ts";
+import { say } from "../../../../text/say.ts";
 
 interface ChosenKey {
   /** For the suite. Undefined if an environment variable holds the key itself. */
