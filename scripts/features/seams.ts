@@ -32,4 +32,7 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   "plan-parts": ["PlanPart", "app/plan/plan-part.ts"],
   "run-preparers": ["RunPreparer", "app/run/run-preparer.ts"],
   "playbook-loaders": ["PlaybookLoader", "app/playbooks/playbook-loader.ts"],
+  commands: ["AddedCommand", "cli/command-entry.ts"],
+  "command-modes": ["CommandMode", "cli/command-mode.ts"],
+  "command-parts": ["CommandPart", "cli/command-part.ts"],
 };

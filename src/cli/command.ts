@@ -3,7 +3,7 @@
 
 import { parseArgs } from "node:util";
 import type { Io } from "../app/io.ts";
-import { type BucketUse } from "../core/bucket-use.ts";
+import type { BucketUse } from "../core/bucket-use.ts";
 import { createError, FiredrillError } from "../core/errors.ts";
 import { type Message, say } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
@@ -143,6 +143,15 @@ function attachMatches(tokens: readonly Token[], table: readonly OptionHelp[]): 
 /** A USAGE error that points at the command's own help. */
 export function usage(help: CommandHelp, message: Message): FiredrillError {
   return createError("USAGE", message, say`run \`firedrill ${help.name} --help\``);
+}
+
+/** For an argument that only a feature understands, in a build without that feature. */
+export function missingFeature(argument: string): FiredrillError {
+  return createError(
+    "USAGE",
+    say`this build of Firedrill doesn't support "${argument}"`,
+    say`install a released version`,
+  );
 }
 
 function unknownOption(help: CommandHelp, rawName: string): FiredrillError {

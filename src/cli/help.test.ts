@@ -1,6 +1,7 @@
 import { tmpdir } from "node:os";
 import { expect, test } from "vitest";
 import { invokeCli } from "../../test/support/run-cli.ts";
+import { featureCommands } from "../features/joined/commands.ts";
 import { commands, findCommand } from "./commands/index.ts";
 import { groupOptions } from "./option-groups.ts";
 
@@ -11,6 +12,10 @@ test("--help fits a screen of 80 by 24, and names every command or its group", a
   expect(lines.filter(({ length }) => length > 80)).toEqual([]);
   const named = new Set(out.match(/(?<= {2}|, )[a-z-]+/g));
   expect(commands.filter(({ name }) => !named.has(name.split(" ")[0] ?? ""))).toEqual([]);
+});
+
+test("every command of a feature follows one that the core has", () => {
+  expect(featureCommands.filter((added) => !commands.includes(added))).toEqual([]);
 });
 
 test.each(["help", "--help"])("%s --all describes every command once", async (word) => {

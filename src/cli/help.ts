@@ -2,7 +2,8 @@
 import { wrapColumns } from "../report/columns.ts";
 import { version } from "../util/version.ts";
 import { type FullHelp, HELP_OPTION, type OptionHelp, optionText } from "./command.ts";
-import { type CommandEntry, commands, listSubcommands } from "./commands/index.ts";
+import type { CommandEntry } from "./command-entry.ts";
+import { commands, listSubcommands } from "./commands/index.ts";
 import { groupOptions } from "./option-groups.ts";
 
 /** Minimum text width, however narrow the terminal. */
@@ -31,20 +32,34 @@ const TOPICS = [
   ["Setup", ["completion", "schema"]],
 ] as const;
 
+function findEntries(word: string): readonly CommandEntry[] {
+  return commands.filter(({ name }) => name.split(" ")[0] === word);
+}
+
+/** The two tables above also place the commands of features, which a build may lack. */
+function isRegistered(word: string): boolean {
+  return findEntries(word).length > 0;
+}
+
+function listTopics(): readonly (readonly [topic: string, words: readonly string[]])[] {
+  return TOPICS.map(([topic, words]) => [topic, words.filter(isRegistered)] as const).filter(
+    ([, words]) => words.length > 0,
+  );
+}
+
 export function overview(columns: number): string {
-  const topics = TOPICS.map(([topic, names]) => [topic, names.join(", ")] as const);
+  const first = FIRST_COMMANDS.filter(([name]) => isRegistered(name));
+  const topics = listTopics().map(([topic, words]) => [topic, words.join(", ")] as const);
   return page([
     heading(columns),
-    ["Start here:", ...table(FIRST_COMMANDS, columns)],
+    ["Start here:", ...table(first, columns)],
     ["More:", ...table(topics, columns)],
     ["All commands: firedrill help --all", "One command:  firedrill COMMAND --help"],
   ]);
 }
 
 export function fullOverview(columns: number): string {
-  const topics = [["Start here", FIRST_COMMANDS.map(([name]) => name)] as const, ...TOPICS];
-  const findEntries = (word: string): readonly CommandEntry[] =>
-    commands.filter(({ name }) => name.split(" ")[0] === word);
+  const topics = [["Start here", FIRST_COMMANDS.map(([name]) => name)] as const, ...listTopics()];
   return page([
     heading(columns),
     ...topics.map(([topic, words]) => commandList(topic, words.flatMap(findEntries), columns)),

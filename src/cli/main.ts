@@ -11,7 +11,7 @@ import { messageText } from "../text/say.ts";
 import { systemCode, writeHint } from "../util/files/write-error.ts";
 import { version } from "../util/version.ts";
 import { selectedBucket } from "./bucket/options.ts";
-import { type Command, type CommandHelp, parseOptions } from "./command.ts";
+import { type Command, type CommandHelp, missingFeature, parseOptions } from "./command.ts";
 import { findCommand, groups, splitCommand } from "./commands/index.ts";
 import { commandHelp, fullOverview, groupHelp, overview } from "./help.ts";
 import { renderError } from "./render-error.ts";
@@ -106,14 +106,11 @@ export async function runCli(argv: readonly string[], io: ProcessIo): Promise<nu
 async function runCommand(command: Command, args: readonly string[], io: Io): Promise<number> {
   if (command.bucket === undefined) return await command.run(args, io);
   const url = selectedBucket(command.help, parseOptions(command.help, args), io);
-  return await (url === null
-    ? command.run(args, io)
-    : (await import("../features/offsite/cli/run-on-bucket.ts")).runOnBucket(
-        command,
-        args,
-        url,
-        io,
-      ));
+  if (url === null) return await command.run(args, io);
+  const { featureCommandParts } = await import("../features/joined/command-parts.ts");
+  const [runOnBucket] = featureCommandParts.flatMap((part) => part.runOnBucket ?? []);
+  if (runOnBucket === undefined) throw missingFeature(url);
+  return await runOnBucket(command, args, url, io);
 }
 
 function wantsHelp(command: Command, args: readonly string[]): boolean {

@@ -16,7 +16,7 @@ import { indexModel } from "../../src/features/audit/report/history/model.ts";
 import { renderMetrics } from "../../src/features/audit/report/history/openmetrics.ts";
 import { parseDays } from "../../src/features/audit/report/history/quarter.ts";
 import { buildTrend } from "../../src/features/audit/report/history/trend.ts";
-import { type Period } from "../../src/util/period.ts";
+import type { Period } from "../../src/util/period.ts";
 import { addAttempt, ENDINGS, REHEARSALS } from "./attempts.ts";
 import { registry } from "./playbooks.ts";
 

@@ -4,6 +4,7 @@ import { loadRegistry } from "../../app/registry.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
+import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import { defineWord } from "../../playbook/reference/glossary.ts";
 import { readShipped } from "../../playbook/shipped.ts";
 import { VARIANT, VARIANTS } from "../../playbook/variants.ts";
@@ -55,7 +56,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   if (
     found.length === 0 &&
-    ((await explainRule(io, subject)) || (await explainPlaybook(io, subject, registry)))
+    ((await explainFromCatalogs(io, subject)) || (await explainPlaybook(io, subject, registry)))
   )
     return EXIT.passed;
   if (found.length === 0)
@@ -67,15 +68,15 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return EXIT.passed;
 }
 
-/** Prints a `firedrill check` rule. Returns false if there is no such rule. */
-async function explainRule(io: Io, id: string): Promise<boolean> {
-  const [{ allRules }, { ruleText }] = await Promise.all([
-    import("../../features/readiness/app/all-rules.ts"),
-    import("../../features/readiness/docs.ts"),
-  ]);
-  const rule = allRules.find((each) => each.id === id);
-  if (rule !== undefined) io.stdout.write(ruleText(rule));
-  return rule !== undefined;
+/** Returns false if no feature's catalog has that id. */
+async function explainFromCatalogs(io: Io, id: string): Promise<boolean> {
+  for (const catalog of featureCommandParts.flatMap((part) => part.catalog ?? [])) {
+    const text = await catalog.explain(id);
+    if (text === null) continue;
+    io.stdout.write(text);
+    return true;
+  }
+  return false;
 }
 
 /** Prints a bundled playbook or suite. Returns false if there is none of that name. */

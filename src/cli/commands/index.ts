@@ -2,27 +2,17 @@
 // else.
 
 import { createError } from "../../core/errors.ts";
+import { featureCommands } from "../../features/joined/commands.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean, suggestFullName } from "../../util/did-you-mean.ts";
 import type { Command, FullHelp } from "../command.ts";
+import type { CommandEntry } from "../command-entry.ts";
 
-export interface CommandEntry {
-  /** One word, or two for a subcommand such as "report render". */
-  readonly name: string;
-  readonly summary: string;
-  readonly load: () => Promise<Command>;
-}
-
-export const commands: readonly CommandEntry[] = [
+const CORE_COMMANDS: readonly CommandEntry[] = [
   {
     name: "demo",
     summary: "start an etcd cluster, crash its leader, lose and restore all data, and report",
     load: () => import("./demo.ts"),
-  },
-  {
-    name: "check",
-    summary: "find the weaknesses that would turn a failure into an outage",
-    load: () => import("../../features/readiness/cli/commands/check.ts"),
   },
   {
     name: "run",
@@ -45,16 +35,6 @@ export const commands: readonly CommandEntry[] = [
     load: () => import("./validate.ts"),
   },
   {
-    name: "rehearse-backup",
-    summary: "restore a copy of a backup, and report what is in it",
-    load: () => import("../../features/backups/cli/commands/rehearse-backup.ts"),
-  },
-  {
-    name: "kit",
-    summary: "list or collect the files that a rebuild needs beside the snapshot",
-    load: () => import("../../features/rebuild/cli/commands/kit.ts"),
-  },
-  {
     name: "recover",
     summary: "undo what a killed run left broken",
     load: () => import("./recover.ts"),
@@ -63,21 +43,6 @@ export const commands: readonly CommandEntry[] = [
     name: "stop",
     summary: "stop a running drill or exercise, and undo its faults",
     load: () => import("./stop.ts"),
-  },
-  {
-    name: "note",
-    summary: "add a note or a decision to a run or an exercise",
-    load: () => import("../../features/exercises/cli/commands/note.ts"),
-  },
-  {
-    name: "answer",
-    summary: "answer a waiting exercise, or a step of a runbook",
-    load: () => import("../../features/exercises/cli/commands/answer.ts"),
-  },
-  {
-    name: "overdue",
-    summary: "list a bucket's clusters that missed a drill or were left broken",
-    load: () => import("../../features/offsite/cli/commands/overdue.ts"),
   },
   {
     name: "up",
@@ -140,59 +105,9 @@ export const commands: readonly CommandEntry[] = [
     load: () => import("./report/render.ts"),
   },
   {
-    name: "report review",
-    summary: "record or show the review of a run",
-    load: () => import("../../features/exercises/cli/commands/review.ts"),
-  },
-  {
     name: "report verify",
     summary: "check that a run's files are unchanged, and who signed them",
     load: () => import("./report/verify.ts"),
-  },
-  {
-    name: "report index",
-    summary: "write an overview of all runs in a reports folder",
-    load: () => import("../../features/audit/cli/commands/report-index.ts"),
-  },
-  {
-    name: "report pack",
-    summary: "pack a period's evidence into a folder or tarball for an auditor",
-    load: () => import("../../features/audit/cli/commands/pack.ts"),
-  },
-  {
-    name: "report diff",
-    summary: "compare two runs or two quarters",
-    load: () => import("../../features/audit/cli/commands/diff.ts"),
-  },
-  {
-    name: "report trend",
-    summary: "show each measured objective over time",
-    load: () => import("../../features/audit/cli/commands/trend.ts"),
-  },
-  {
-    name: "report clauses",
-    summary: "show a period's evidence and gaps, by scenario and clause",
-    load: () => import("../../features/audit/cli/commands/clauses.ts"),
-  },
-  {
-    name: "report merge",
-    summary: "gather the reports of several CI jobs into one folder and index",
-    load: () => import("../../features/audit/cli/commands/merge.ts"),
-  },
-  {
-    name: "report retire",
-    summary: "stop expecting drills of a backup, database or service that is gone",
-    load: () => import("../../features/audit/cli/commands/retire.ts"),
-  },
-  {
-    name: "report serve",
-    summary: "browse the reports of a folder or a private bucket",
-    load: () => import("../../features/offsite/cli/commands/serve.ts"),
-  },
-  {
-    name: "report send",
-    summary: "upload reports that have not reached their bucket",
-    load: () => import("../../features/offsite/cli/commands/send.ts"),
   },
   {
     name: "ledger verify",
@@ -203,26 +118,6 @@ export const commands: readonly CommandEntry[] = [
     name: "ledger merge",
     summary: "merge the ledgers of several runners",
     load: () => import("./ledger/merge.ts"),
-  },
-  {
-    name: "fleet check",
-    summary: "check a fleet's settings, clusters and bucket; breaks nothing",
-    load: () => import("../../features/fleet/cli/commands/check.ts"),
-  },
-  {
-    name: "fleet start",
-    summary: "drill every cluster of a fleet, one Job for each wave",
-    load: () => import("../../features/fleet/cli/commands/start.ts"),
-  },
-  {
-    name: "fleet fetch",
-    summary: "in a wave's pod: fetch one cluster's credentials and the playbooks",
-    load: () => import("../../features/fleet/cli/commands/fetch.ts"),
-  },
-  {
-    name: "fleet drill",
-    summary: "in a wave's pod: drill that cluster",
-    load: () => import("../../features/fleet/cli/commands/drill.ts"),
   },
   {
     name: "keys init",
@@ -245,6 +140,11 @@ export const commands: readonly CommandEntry[] = [
     load: async () => (await import("./completion.ts")).completionCommand(allHelp),
   },
 ];
+
+export const commands: readonly CommandEntry[] = CORE_COMMANDS.flatMap((entry) => [
+  entry,
+  ...featureCommands.filter(({ after }) => after === entry.name),
+]);
 
 /** Group names, which are the first words of two-word commands. */
 export const groups: readonly string[] = [

@@ -1,13 +1,14 @@
 import { basename, join } from "node:path";
 import type { Io } from "../../app/io.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { type Language, say } from "../../text/say.ts";
-import { shellWords } from "../../util/shell-words.ts";
-import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../command.ts";
+import { say } from "../../text/say.ts";
+import { type CommandHelp, missingFeature, parseOptions, usage } from "../command.ts";
 import { copyShippedPlaybook, copyShippedRunbooks } from "../init/copy.ts";
-import { type Draft, refuseExisting, writeDraft } from "../init/write-draft.ts";
+import { SCHEMA_HEADER } from "../init/schema-header.ts";
+import { type Draft, writeDraft } from "../init/write-draft.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
+import { runMode } from "../run-mode.ts";
 import { CONFIG_OPTION } from "../target-flags.ts";
 
 const EXERCISE_FLAGS = ["backups", "key", "unsigned"];
@@ -80,10 +81,6 @@ export const help: CommandHelp = {
   ],
 };
 
-const SCHEMA_HEADER = `# yaml-language-server: $schema=./playbook.schema.json
-# (Completion in editors: firedrill schema --out playbooks/playbook.schema.json)
-`;
-
 /** The contents of playbooks/first-drill.yaml as `init` writes it. */
 export const STARTER = `${SCHEMA_HEADER}apiVersion: firedrill.dev/v2
 kind: Playbook
@@ -130,18 +127,18 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw usage(help, say`--${stray} needs --for, without --runbook`);
   if (options.on("key") && options.on("unsigned"))
     throw usage(help, say`give either --key or --unsigned`);
+  const exitCode = await runMode(help, options, io);
+  if (exitCode !== null) return exitCode;
+  const unserved = ["runbook", "for"].find(options.on);
+  if (unserved !== undefined) throw missingFeature(`--${unserved}`);
   const folder = options.positionals[0] ?? ".";
   const language = await languageFor(io, help, options);
-  const draft = isExercise
-    ? await exercise(io, options, folder, language)
-    : await playbook(io, options, folder);
+  const draft = await draftPlaybook(io, options.text("from"), folder);
   await writeDraft(io, draft, folder, options.text("source"), language);
   return EXIT.passed;
 }
 
-async function playbook(io: Io, options: ParsedOptions, folder: string): Promise<Draft> {
-  const [from, runbook] = [options.text("from"), options.text("runbook")];
-  if (runbook !== undefined) return await runbookPlaybook(io, options, runbook, folder);
+async function draftPlaybook(io: Io, from: string | undefined, folder: string): Promise<Draft> {
   const path = join(folder, "playbooks", `${basename(from ?? "first-drill")}.yaml`);
   const text = from === undefined ? STARTER : await copyShippedPlaybook(from, SCHEMA_HEADER);
   const { describeNextSteps } = await import("../init/next-steps.ts");
@@ -151,70 +148,5 @@ async function playbook(io: Io, options: ParsedOptions, folder: string): Promise
       ...(from === undefined ? [] : await copyShippedRunbooks(from, join(folder, "playbooks"))),
     ],
     summary: await describeNextSteps(io, path, text),
-  };
-}
-
-async function runbookPlaybook(
-  io: Io,
-  options: ParsedOptions,
-  file: string,
-  folder: string,
-): Promise<Draft> {
-  const { draftRunbookPlaybook } = await import("../../features/runbooks/cli/init.ts");
-  const cluster = options.on("for") ? await namedCluster(options) : null;
-  return await draftRunbookPlaybook(io, { file, folder, header: SCHEMA_HEADER, cluster });
-}
-
-async function namedCluster(options: ParsedOptions) {
-  const { namedTarget, parseTarget } = await import("../../app/target/use-target.ts");
-  const named = namedTarget(parseTarget(options.text("for") ?? ""));
-  if (named === null)
-    throw usage(
-      help,
-      say`--for needs a cluster's name, such as cluster:staging (see: firedrill target list)`,
-    );
-  const configFile = options.text("config-file");
-  return { ...named, ...(configFile !== undefined && { configFile }) };
-}
-
-async function exercise(
-  io: Io,
-  options: ParsedOptions,
-  folder: string,
-  language: Language,
-): Promise<Draft> {
-  const { draftExercise, suitePath } = await import(
-    "../../features/exercises/cli/init/exercise.ts"
-  );
-  const { openTarget } = await import("../../app/target/open-target.ts");
-  const [given = "", configFile] = [options.text("for"), options.text("config-file")];
-  const named = await namedCluster(options);
-  const suite = suitePath(folder, named.name);
-  refuseExisting(io, [suite]);
-  const { chooseBackups } = await import("../../features/exercises/cli/init/backups.ts");
-  const { chooseKey } = await import("../../features/exercises/cli/init/signing-key.ts");
-  const backups = await chooseBackups(io, options.text("backups"));
-  const key = options.on("unsigned") ? null : chooseKey(io, options.text("key"));
-  await using target = await openTarget(io, named, io.interrupted);
-  const { files, summary } = await draftExercise(io, target, folder, language, {
-    backups,
-    signingKey: key?.path,
-  });
-  const signing = key?.publish(suite.replace(/\.yaml$/, ".pub")) ?? { files: [], summary: [] };
-  const words = [
-    suite,
-    "--target",
-    given,
-    ...(configFile === undefined ? [] : ["--config-file", configFile]),
-  ];
-  return {
-    files: [...files, ...signing.files],
-    summary: [
-      ...summary,
-      ...signing.summary,
-      "",
-      say`Next: check the workloads and limits in ${suite}, add the participants, then run:`,
-      `  firedrill plan ${shellWords(words)} --out exercise.json`,
-    ],
   };
 }

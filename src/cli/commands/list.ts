@@ -7,10 +7,10 @@ import { loadRegistry } from "../../app/registry.ts";
 import type { TargetChoice } from "../../app/target/use-target.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
+import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import { readShipped } from "../../playbook/shipped.ts";
 import { oneLine } from "../../report/html/escape.ts";
 import { targetTypes } from "../../targets/index.ts";
-import { messageText } from "../../text/say.ts";
 import { ifMissing } from "../../util/attempt.ts";
 import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
@@ -92,10 +92,10 @@ function section(rows: readonly Row[], io: Io): Section {
 /** Null if playbooks are asked for. */
 async function partRows(what: string | undefined): Promise<readonly Row[] | null> {
   if (what === "targets") return targetTypes.flatMap(({ forms }) => forms);
-  if (what === "rules") {
-    const { allRules } = await import("../../features/readiness/app/all-rules.ts");
-    return allRules.map(({ id, severity, title }) => ({ id, severity, title: messageText(title) }));
-  }
+  const catalog = featureCommandParts
+    .flatMap((part) => part.catalog ?? [])
+    .find(({ name }) => name === what);
+  if (catalog !== undefined) return await catalog.list();
   const registry = await loadRegistry();
   if (what === "drills")
     return registry.drills.map(({ id, blastRadius, title }) => ({

@@ -8,6 +8,7 @@ import { EXIT } from "../../core/outcome.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import { requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import { CAPABILITIES, type Capability } from "../../core/target/target.ts";
+import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import type { AskedPermission } from "../../runner/guards/permissions.ts";
 import { messageText, say } from "../../text/say.ts";
 import {
@@ -22,9 +23,14 @@ import { expectPositionals, setFlags } from "../parse-flags.ts";
 import type { Subject } from "../rbac/role-manifest.ts";
 import { roleNotes } from "../rbac/role-notes.ts";
 
+const READERS = featureCommandParts
+  .flatMap(({ reader }) => reader ?? [])
+  .toSorted((a, b) => (a.option.flag < b.option.flag ? -1 : 1));
+const READER_FLAGS = READERS.map(({ option }) => option.flag);
+
 export const help: CommandHelp = {
   name: "rbac",
-  usage: "[options] [--check] [--predict] [PLAYBOOK...]",
+  usage: ["[options]", ...READER_FLAGS.map((flag) => `[--${flag}]`), "[PLAYBOOK...]"].join(" "),
   intro:
     "Prints the minimum RBAC roles that playbooks need, with the reason for each rule. It " +
     "doesn't contact a cluster.",
@@ -33,16 +39,12 @@ export const help: CommandHelp = {
     "one command. `firedrill run` checks the same permissions before it changes anything, " +
     "and lists any that are missing.",
   groups: {
-    Roles: ["check", "predict", "name", "auto-undo", "set"],
+    Roles: [...READER_FLAGS, "name", "auto-undo", "set"],
     Bindings: ["service-account", "user", "group"],
     "Node access": ["ssh", "nodes-by", "node-namespace", "sudoers"],
   },
   options: [
-    { flag: "check", description: "include the permissions of `firedrill check`" },
-    {
-      flag: "predict",
-      description: "include those of `check --lose`, `check --drain` and `plan --predict`",
-    },
+    ...READERS.map(({ option }) => option),
     { flag: "name", value: "NAME", description: "the name of the roles", default: "firedrill" },
     {
       flag: "service-account",
@@ -109,24 +111,9 @@ const WITHOUT_NODES: ReadonlySet<Capability> = new Set<Capability>([
   "backup",
 ]);
 
-/** Commands that only read, by the flag that asks for their permissions. */
-const READERS = [
-  {
-    flag: "check",
-    who: "firedrill check",
-    load: async () => (await import("../../features/readiness/permissions.ts")).CHECK_PERMISSIONS,
-  },
-  {
-    flag: "predict",
-    who: "predictions",
-    load: async () =>
-      (await import("../../features/predictions/read/kinds.ts")).PREDICT_PERMISSIONS,
-  },
-];
-
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
-  const readers = READERS.filter(({ flag }) => options.on(flag));
+  const readers = READERS.filter(({ option }) => options.on(option.flag));
   expectPositionals(help, options, readers.length > 0 ? 0 : 1, Number.POSITIVE_INFINITY);
   const subject = parseSubject(options);
   const { by: way, namespace = NODE_POD_DEFAULTS.namespace } = nodesByFlags(options);
@@ -169,7 +156,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     all.map((each) => ({ ...each, by: who }));
   const onCluster = playbooks.filter((playbook) => !isOffCluster(playbook, registry));
   const reads = await Promise.all(
-    readers.map(async ({ who, load }) => by(who, [...(await load()), ...(await own("look"))])),
+    readers.map(async ({ who, loadPermissions }) =>
+      by(who, [...(await loadPermissions()), ...(await own("look"))]),
+    ),
   );
   const asked = [
     ...onCluster.flatMap((playbook) => requiredPermissions(playbook, registry, etcd)),

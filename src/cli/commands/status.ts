@@ -10,18 +10,7 @@ import { SITES_TYPE } from "../../core/sites/sites.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import {
-  findOpenRunbook,
-  findRunDoubt,
-  type OpenRunbook,
-} from "../../features/runbooks/app/participate.ts";
-import type { Doubt } from "../../features/runbooks/core/records/runbook.ts";
-import {
-  answerCommand,
-  assessCommand,
-  describeNet,
-} from "../../features/runbooks/report/progress/stage.ts";
-import { doubtQuestion, stageLabel } from "../../features/runbooks/report/progress.ts";
+import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import { readSwitch } from "../../features/sites/app/read-switch.ts";
 import { plainText } from "../../report/html/escape.ts";
 import {
@@ -37,9 +26,10 @@ import { requireType, targetText, targetTypes, withSites } from "../../targets/i
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
-import { deadline, wallNow } from "../../util/clock.ts";
+import { deadline } from "../../util/clock.ts";
 import { formatSize } from "../../util/size.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
+import type { RunActivity } from "../command-part.ts";
 import { paint } from "../paint.ts";
 import { expectPositionals } from "../parse-flags.ts";
 
@@ -91,8 +81,7 @@ interface RunStatus {
   readonly alive: boolean;
   readonly state: Aftermath["state"] | "running";
   readonly detail?: string;
-  readonly runbook?: OpenRunbook | undefined;
-  readonly doubt?: Doubt | undefined;
+  readonly activities?: readonly RunActivity[];
 }
 
 const AFTERMATH = {
@@ -175,7 +164,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     );
   if (options.on("json"))
     io.stdout.write(
-      `${JSON.stringify({ targets: targets.map(({ timers: _timers, ...shown }) => shown), runs, broken, ...(unchecked.length > 0 && { unchecked }) })}\n`,
+      `${JSON.stringify({ targets: targets.map(({ timers: _timers, ...shown }) => shown), runs: runs.map(runJson), broken, ...(unchecked.length > 0 && { unchecked }) })}\n`,
     );
   const rest = [
     ...unchecked.map((left) => describeUnchecked(io, left)),
@@ -214,13 +203,10 @@ async function runStatus(
     pid: active.pid,
     alive,
   };
-  if (alive)
-    return {
-      ...listed,
-      state: "running",
-      runbook: findOpenRunbook(active),
-      doubt: findRunDoubt(active),
-    };
+  if (alive) {
+    const reads = featureCommandParts.flatMap(({ readActivity }) => readActivity?.(active) ?? []);
+    return { ...listed, state: "running", activities: await Promise.all(reads) };
+  }
   // An exercise has no faults of its own, so it shares the state of the drill that died with it.
   const drill = open.find(
     ({ isExercise, pid, target }) =>
@@ -392,7 +378,10 @@ function runLines(
   for (const run of runs) {
     const where = `${run.run} on ${run.type}:${run.target}`;
     if (run.state === "running")
-      lines.push(`run ${where} (pid ${run.pid})`, ...runbookLines(run), ...doubtLines(run));
+      lines.push(
+        `run ${where} (pid ${run.pid})`,
+        ...(run.activities ?? []).flatMap((each) => each.lines),
+      );
     else {
       const { style, label, next } = AFTERMATH[run.state];
       const verdict = `${paint(io, style, `${label}:`)} ${plainText(run.detail ?? "")}`;
@@ -408,20 +397,8 @@ function runLines(
   return lines;
 }
 
-function doubtLines({ doubt }: RunStatus): readonly string[] {
-  if (doubt === undefined) return [];
-  return [`  ${messageText(doubtQuestion(doubt))}`, `  answer with: ${assessCommand(doubt)}`];
-}
-
-function runbookLines({ runbook }: RunStatus): readonly string[] {
-  if (runbook === undefined) return [];
-  const { file, by, stage, netAt, problem } = runbook;
-  return [
-    `  runbook ${plainText(file)}: ${stage === null ? "checking the cluster" : messageText(stageLabel(stage))}`,
-    `  ${messageText(describeNet(new Date(netAt), wallNow()))}`,
-    ...(by === "people" && stage !== null ? [`  answer with: ${answerCommand(stage)}`] : []),
-    ...(problem === undefined ? [] : [`  not healthy yet: ${plainText(problem)}`]),
-  ];
+function runJson({ activities = [], ...run }: RunStatus): object {
+  return Object.assign(run, ...activities.map(({ fields }) => fields));
 }
 
 /** Lines for machines in any state other than running. */

@@ -1,7 +1,7 @@
 // Copies runs from a bucket into a folder that any command can read as a reports folder.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type PullFilter } from "../../core/bucket-use.ts";
+import type { PullFilter } from "../../core/bucket-use.ts";
 import { createError } from "../../core/errors.ts";
 import { mergeLedgers } from "../../evidence/ledger/merge.ts";
 import { ledgerFile } from "../../journal/ledger.ts";

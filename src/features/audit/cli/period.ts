@@ -7,7 +7,7 @@ import {
   usage,
 } from "../../../cli/command.ts";
 import { isMessage, say } from "../../../text/say.ts";
-import { type Period } from "../../../util/period.ts";
+import type { Period } from "../../../util/period.ts";
 import { parseDays, parseQuarter } from "../report/history/quarter.ts";
 
 export const PERIOD_OPTIONS: readonly OptionHelp[] = [

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import type { Io, Sink } from "../../../app/io.ts";
-import { type PullFilter } from "../../../core/bucket-use.ts";
+import type { PullFilter } from "../../../core/bucket-use.ts";
 import { createError, FiredrillError } from "../../../core/errors.ts";
 import { ledgerFile } from "../../../journal/ledger.ts";
 import { reword } from "../../../text/layout.ts";

@@ -1,7 +1,7 @@
 // Runs drills that report to a bucket, and uploads leftover reports.
 
 import { emit, type Io } from "../../../app/io.ts";
-import { type WriteOptions } from "../../../core/bucket-use.ts";
+import type { WriteOptions } from "../../../core/bucket-use.ts";
 import { createError } from "../../../core/errors.ts";
 import { historyName } from "../../../core/records/subject.ts";
 import { approvalUsedBy, useApproval } from "../../../runner/guards/used-approvals.ts";

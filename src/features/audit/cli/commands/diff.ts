@@ -4,15 +4,22 @@ import type { Io } from "../../../../app/io.ts";
 import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { runFolder } from "../../../../app/run/run-folder.ts";
 import { reportsOption } from "../../../../cli/bucket/options.ts";
-import { type BucketUser, type CommandHelp, parseOptions } from "../../../../cli/command.ts";
+import {
+  type BucketUser,
+  type CommandHelp,
+  missingFeature,
+  parseOptions,
+} from "../../../../cli/command.ts";
 import { LANG_OPTION, languageFor } from "../../../../cli/lang.ts";
+import { modeOptions, runMode } from "../../../../cli/run-mode.ts";
 import { createError } from "../../../../core/errors.ts";
 import { EXIT } from "../../../../core/outcome.ts";
 import type { RunRecord } from "../../../../core/records/record.ts";
 import { type Language, say } from "../../../../text/say.ts";
 import { wallNow } from "../../../../util/clock.ts";
-import { GATE_FLAGS, GATE_OPTIONS, refuseGateFlags } from "../../../gate/cli/gate-flags.ts";
 import { checkNestedReports } from "../nested-reports.ts";
+
+const MODE_OPTIONS = modeOptions("report diff");
 
 export const help: CommandHelp = {
   name: "report diff",
@@ -29,7 +36,7 @@ export const help: CommandHelp = {
     "With --fail-on regression, A is the folder or bucket with the runs of the main branch, " +
     "and B the one with the new runs, or one of those runs. All repetitions are compared by a " +
     "rank test. See docs/reference/regression-gate.md.",
-  groups: { "Regression gate": [...GATE_FLAGS, "out"] },
+  groups: { "Regression gate": MODE_OPTIONS.map(({ flag }) => flag) },
   options: [
     reportsOption("where to read reports"),
     { flag: "quarter", description: "A and B are quarters (UTC) instead of runs" },
@@ -39,8 +46,7 @@ export const help: CommandHelp = {
       description:
         "slower: exit 1 if any objective is measurably worse in B, which two identical runs often are. regression: exit 1 only if repeated runs show it; use this in CI",
     },
-    ...GATE_OPTIONS,
-    { flag: "out", value: "FILE", description: "write a page with both sets of points" },
+    ...MODE_OPTIONS,
     { flag: "json", description: "print JSON instead" },
     LANG_OPTION,
   ],
@@ -73,10 +79,10 @@ export const bucket: BucketUser = (options) =>
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
+  const exitCode = await runMode(help, options, io);
+  if (exitCode !== null) return exitCode;
   const failOn = options.text("fail-on");
-  if (failOn === "regression")
-    return (await import("../../../gate/cli/commands/regression.ts")).run(help, options, io);
-  refuseGateFlags(options, [...GATE_FLAGS, "out"], "--fail-on regression");
+  if (failOn === "regression") throw missingFeature("--fail-on regression");
   const [a, b, ...more] = options.positionals;
   if (a === undefined || b === undefined || more.length > 0) {
     throw createError(

@@ -2,18 +2,12 @@ import { resolve } from "node:path";
 import type { Io } from "../../../../app/io.ts";
 import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { expectFolder } from "../../../../app/run/run-folder.ts";
-import {
-  CLUSTER_OPTION,
-  reportsOption,
-  selectedBucket,
-  selectedClusters,
-} from "../../../../cli/bucket/options.ts";
+import { CLUSTER_OPTION, reportsOption, selectedClusters } from "../../../../cli/bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../../../cli/command.ts";
 import { LANG_OPTION, languageFor } from "../../../../cli/lang.ts";
 import { expectPositionals } from "../../../../cli/parse-flags.ts";
+import { runMode } from "../../../../cli/run-mode.ts";
 import { EXIT } from "../../../../core/outcome.ts";
-import { printLines } from "../../../../text/layout.ts";
-import { type Language, say } from "../../../../text/say.ts";
 import { HISTORY_OPTIONS, historyInput } from "../history-input.ts";
 import { printIndex } from "../print/index-page.ts";
 
@@ -61,9 +55,8 @@ export const bucket: BucketUser = (options) =>
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
-  const url = selectedBucket(help, options, io);
-  if (url !== null)
-    return indexBucket(io, url, options.on("json"), await languageFor(io, help, options));
+  const exitCode = await runMode(help, options, io);
+  if (exitCode !== null) return exitCode;
   const [dir] = options.positionals;
   const reportsDir =
     dir === undefined ? resolveReportsDir(io, options.text("reports")) : resolve(io.cwd, dir);
@@ -78,35 +71,5 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return EXIT.passed;
   }
   printIndex(io, writeIndex(reportsDir, input, language), input, language);
-  return EXIT.passed;
-}
-
-async function indexBucket(
-  io: Io,
-  url: string,
-  json: boolean,
-  language: Language,
-): Promise<number> {
-  const [
-    { openBucket },
-    { OWN_LIMITS, readFleetStatus, writeFleetPage },
-    { fleetHeadline, fleetJson },
-  ] = await Promise.all([
-    import("../../../buckets/clients/bucket.ts"),
-    import("../../../offsite/status.ts"),
-    import("../../../offsite/report/fleet/text.ts"),
-  ]);
-  using opened = openBucket(url, io.env);
-  const status = await readFleetStatus(opened, OWN_LIMITS, io.interrupted);
-  if (json) io.stdout.write(fleetJson(status));
-  else
-    io.stdout.write(
-      printLines(
-        [
-          say`${await writeFleetPage(opened, status, language, io.interrupted)}: ${fleetHeadline(status)}`,
-        ],
-        language,
-      ),
-    );
   return EXIT.passed;
 }

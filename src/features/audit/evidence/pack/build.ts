@@ -18,7 +18,7 @@ import { verifyFolder } from "../../../../evidence/verify/folder.ts";
 import { ledgerFile } from "../../../../journal/ledger.ts";
 import { isMessage, type Message, say, type Text } from "../../../../text/say.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
-import { type Period } from "../../../../util/period.ts";
+import type { Period } from "../../../../util/period.ts";
 import { exerciseRunFolders, verifyExercise } from "../../../exercises/evidence/verify.ts";
 import { auditAttempts } from "../../report/controls/attempts.ts";
 import { clausesJson, clausesModel } from "../../report/controls/clauses/model.ts";

@@ -6,7 +6,7 @@ import { say } from "../../../../text/say.ts";
 import { compareText } from "../../../../util/compare.ts";
 import { isFolder } from "../../../../util/files/is-folder.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
-import { type Period } from "../../../../util/period.ts";
+import type { Period } from "../../../../util/period.ts";
 import { exerciseRunFolders } from "../../../exercises/evidence/verify.ts";
 import { EXERCISE_JOURNAL, listExercises } from "../../../exercises/journal/exercise-journal.ts";
 import { quarterName } from "../../report/history/due.ts";

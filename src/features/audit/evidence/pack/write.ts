@@ -10,7 +10,7 @@ import { wallNow } from "../../../../util/clock.ts";
 import { fsyncFolder } from "../../../../util/files/atomic-file.ts";
 import { makeFolder } from "../../../../util/files/make-folder.ts";
 import { systemCode, writeHint } from "../../../../util/files/write-error.ts";
-import { type Period } from "../../../../util/period.ts";
+import type { Period } from "../../../../util/period.ts";
 import type { KnownDrill } from "../../report/controls/coverage.ts";
 import { periodLastDay } from "../../report/history/quarter.ts";
 import type { RedactField } from "../redact/rules.ts";

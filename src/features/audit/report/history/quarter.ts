@@ -1,7 +1,7 @@
 // Calendar quarters and other audit periods, in UTC.
 import { type Message, say } from "../../../../text/say.ts";
 import { DAY_MS } from "../../../../util/duration.ts";
-import { type Period } from "../../../../util/period.ts";
+import type { Period } from "../../../../util/period.ts";
 
 /** "2026Q4" or "2026-Q4"; undefined for anything else. */
 export function parseQuarter(text: string): Period | undefined {

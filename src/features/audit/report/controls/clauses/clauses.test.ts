@@ -14,7 +14,7 @@ import {
 import type { RunRecord } from "../../../../../core/records/record.ts";
 import { CHINESE } from "../../../../../text/languages.ts";
 import { messageText } from "../../../../../text/say.ts";
-import { type Period } from "../../../../../util/period.ts";
+import type { Period } from "../../../../../util/period.ts";
 import type { IndexEntry } from "../../history/attempts.ts";
 import type { IndexExercise } from "../../history/exercises.ts";
 import type { IndexInput } from "../../history/model.ts";

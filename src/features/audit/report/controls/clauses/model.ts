@@ -3,7 +3,7 @@
 import type { Outcome } from "../../../../../core/outcome.ts";
 import { targetArgument } from "../../../../../core/records/subject.ts";
 import { type Message, messageJson, type Text } from "../../../../../text/say.ts";
-import { type Period } from "../../../../../util/period.ts";
+import type { Period } from "../../../../../util/period.ts";
 import { attemptCluster, type IndexRow } from "../../history/attempts.ts";
 import type { IndexExercise } from "../../history/exercises.ts";
 import { type OpenFinding, openFindings } from "../../history/findings.ts";

@@ -18,7 +18,7 @@ import { storedEnglish } from "../../../../../text/layout.ts";
 import { abbreviateList, joinTexts, listNames } from "../../../../../text/lists.ts";
 import { counted, ENGLISH, type Language, say, type Text } from "../../../../../text/say.ts";
 import { groupBy } from "../../../../../util/group-by.ts";
-import { type Period } from "../../../../../util/period.ts";
+import type { Period } from "../../../../../util/period.ts";
 import { findingsSection } from "../../history/coverage.ts";
 import { quarterName } from "../../history/due.ts";
 import { exercisesSection } from "../../history/exercises.ts";

@@ -1,0 +1,16 @@
+import type { Command } from "./command.ts";
+
+/** All that `firedrill --help` knows of a command. */
+export interface CommandEntry {
+  /** One word, or two for a subcommand such as "report render". */
+  readonly name: string;
+  /** One line for lists of commands. */
+  readonly summary: string;
+  /** Imports the command's module. */
+  readonly load: () => Promise<Command>;
+}
+
+export interface AddedCommand extends CommandEntry {
+  /** The core's command that it follows in help, docs and completion. */
+  readonly after: string;
+}

@@ -1,0 +1,11 @@
+import type { CommandMode } from "../../../cli/command-mode.ts";
+
+export const commandModes: readonly CommandMode[] = [
+  {
+    command: "init",
+    run: async (help, options, io) => {
+      if (!options.on("runbook")) return null;
+      return (await import("../cli/init.ts")).initRunbook(help, options, io);
+    },
+  },
+];
