@@ -4,13 +4,13 @@
 import { blameOverload, OVERLOAD_CURE, showsTimeout } from "../../core/backup/overload.ts";
 import type { OpOf } from "../../core/operations/index.ts";
 import { lastLine } from "../../nodes/access/run-script.ts";
-import type { RebuildStep } from "../../nodes/layouts/blueprint.ts";
 import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { redactLogLine } from "../../util/redact.ts";
 import { type Level, type Rebuild, reading } from "../backups/core/rebuild.ts";
+import type { RebuildStep } from "../backups/nodes/layouts/blueprint.ts";
 import { openCopyApi } from "./levels/api.ts";
 import type { Checked } from "./levels/checks.ts";
 import { startClimb } from "./levels/climb.ts";

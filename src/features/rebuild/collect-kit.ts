@@ -4,7 +4,6 @@ import { callApi, listPath } from "../../clients/kube/inventory.ts";
 import { createError } from "../../core/errors.ts";
 import { type AnyObject, getPath, getString, type RawKube } from "../../core/kube/api-signs.ts";
 import type { MachineReader } from "../../core/target/target.ts";
-import type { KitFile } from "../../nodes/layouts/blueprint.ts";
 import { quote } from "../../system/shell-session.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -12,6 +11,7 @@ import { readKitFiles } from "../backups/kit/kit-files.ts";
 import { emptyOriginal, findDistribution, recordSetup } from "../backups/kit/original.ts";
 import { isTrue } from "../backups/kit/workload.ts";
 import { KIT_TOKEN } from "../backups/kit-folder.ts";
+import type { KitFile } from "../backups/nodes/layouts/blueprint.ts";
 
 const SYSTEM = "/api/v1/namespaces/kube-system";
 const SEALING_KEYS = "sealed-secrets-keys.json";

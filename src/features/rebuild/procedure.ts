@@ -1,14 +1,14 @@
 // Firedrill's own rebuild procedure: the steps that it runs, and the same steps as a runbook.
 
 import { getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
-import type { PlacedFile, RebuildStep } from "../../nodes/layouts/blueprint.ts";
-import { nodeAddresses } from "../../nodes/layouts/blueprint.ts";
 import { readScript } from "../../system/read-script.ts";
 import { messageText } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import type { Rebuild } from "../backups/core/rebuild.ts";
 import type { Distribution, Original } from "../backups/kit/original.ts";
 import { podContainers } from "../backups/kit/workload.ts";
+import type { PlacedFile, RebuildStep } from "../backups/nodes/layouts/blueprint.ts";
+import { nodeAddresses } from "../backups/nodes/layouts/blueprint.ts";
 
 export type Procedure = Readonly<Record<"restore" | "join", readonly RebuildStep[]>>;
 

@@ -6,10 +6,10 @@ import { expect, onTestFinished, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { kubeadm } from "../../../test/support/lost-cluster.ts";
 import { scratchFolder } from "../../../test/support/scratch-folder.ts";
-import { writeYaml } from "../../nodes/layouts/rebuild/steps.ts";
 import { packPrivately } from "../../system/tar.ts";
 import { judgeNamedFiles } from "../backups/kit/judge-kit.ts";
 import { findEncryptionConfig, openKit } from "../backups/kit-folder.ts";
+import { writeYaml } from "../backups/nodes/layouts/steps.ts";
 
 test("a kit is packed so that tar and Firedrill read it, and a cut archive is refused", async () => {
   const dir = mkdtempSync(join(tmpdir(), "kit-"));

@@ -4,11 +4,11 @@
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Op, OpOf } from "../../core/operations/index.ts";
 import type { Capability } from "../../core/target/target.ts";
+import { type RebuildProcedures } from "../../features/backups/nodes/layouts/blueprint.ts";
 import type { NeedCheck } from "../../operations/need-checks.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { NodeMachine } from "../access/node-access.ts";
-import { type RebuildProcedures } from "./blueprint.ts";
 import type { EtcdKeeper, Keeper, Service } from "./keeper.ts";
 import type { Role } from "./processes.ts";
 

@@ -1,6 +1,6 @@
 // The "local" target type: etcd members and Kubernetes processes on this machine.
 import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
-import { rehearsalPrograms } from "../../features/backups/targets/rehearsal/programs.ts";
+import { rehearsalPrograms } from "../../operations/offline/rehearsal-programs.ts";
 import { formatSize } from "../../util/size.ts";
 import { localMaker } from "./maker.ts";
 

@@ -7,7 +7,6 @@ import { rebuildOperations } from "../../core/operations/rebuild.ts";
 import { describeLack } from "../../core/target/need.ts";
 import { CAPABILITIES, type Capability, type Target } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
-import { rehearsalPrograms } from "../../features/backups/targets/rehearsal/programs.ts";
 import { backupEntry } from "../../features/backups/targets/rehearsal/rehearse.ts";
 import {
   findCopies,
@@ -17,6 +16,7 @@ import {
 import { customOps } from "../../operations/custom-ops.ts";
 import { RESTORE_TOOL } from "../../operations/etcd/snapshot/needs.ts";
 import { findNeeds } from "../../operations/need-checks.ts";
+import { rehearsalPrograms } from "../../operations/offline/rehearsal-programs.ts";
 import { familyEntries, type OpEntry, type OpTable } from "../../operations/op-table.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";

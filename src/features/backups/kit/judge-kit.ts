@@ -2,12 +2,12 @@
 // does this, with or without a rebuild.
 
 import { errorSummary, FiredrillError } from "../../../core/errors.ts";
-import type { ClusterSetup, KitFile } from "../../../nodes/layouts/blueprint.ts";
 import { joinTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { onCode } from "../../../util/attempt.ts";
 import { type BackupFinding, finding } from "../core/inspection.ts";
 import { openKit } from "../kit-folder.ts";
+import type { ClusterSetup, KitFile } from "../nodes/layouts/blueprint.ts";
 import { ENCRYPTION_FLAG, matchKit } from "./kit-files.ts";
 import { findDistribution } from "./original.ts";
 

@@ -1,9 +1,9 @@
 // Finds the files that a cluster's flags name, in a kit or on a machine, and the files that those
 // name in turn.
 import { posix } from "node:path";
-import type { KitFile, PlacedFile } from "../../../nodes/layouts/blueprint.ts";
 import { say } from "../../../text/say.ts";
 import { nameEncryptionConfig } from "../kit-folder.ts";
+import type { KitFile, PlacedFile } from "../nodes/layouts/blueprint.ts";
 
 /** Fields of admission, authorization, scheduler and kubeconfig files that hold a path. */
 const REFERENCE =

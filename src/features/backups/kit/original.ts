@@ -3,14 +3,10 @@
 import { type Sighting } from "../../../clients/kube/inventory.ts";
 import { createError } from "../../../core/errors.ts";
 import { type AnyObject, getObjects, getPath, getString } from "../../../core/kube/api-signs.ts";
-import type {
-  Blueprint,
-  ClusterSetup,
-  RebuildProcedures,
-} from "../../../nodes/layouts/blueprint.ts";
 import { chooseLayout, resolveLayout } from "../../../nodes/layouts/index.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { say } from "../../../text/say.ts";
+import type { Blueprint, ClusterSetup, RebuildProcedures } from "../nodes/layouts/blueprint.ts";
 import { type Content, contentName, readContent } from "./content.ts";
 import {
   isLeaving,

@@ -3,12 +3,12 @@
 
 import type { AnyObject } from "../../../core/kube/api-signs.ts";
 import { queryNode } from "../../../nodes/access/run-script.ts";
-import { type ApiSetting, nodeAddresses } from "../../../nodes/layouts/blueprint.ts";
 import { joinNames, joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { reading } from "../../backups/core/rebuild.ts";
+import { type ApiSetting, nodeAddresses } from "../../backups/nodes/layouts/blueprint.ts";
 import type { NewNode } from "../new-nodes/new-nodes.ts";
 import { callNodeFunction } from "../new-nodes/stock.ts";
 import { type CheckContext, type Checked, final, listNewNodes } from "./checks.ts";

@@ -8,13 +8,13 @@ import { type AnyObject, getString } from "../../../core/kube/api-signs.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
 import { sshNode } from "../../../nodes/access/ssh/node.ts";
 import { controlFolder } from "../../../nodes/access/ssh/options.ts";
-import { nodeAddresses } from "../../../nodes/layouts/blueprint.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { joinTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { ifMissing } from "../../../util/attempt.ts";
 import { formatSize } from "../../../util/size.ts";
 import { NEW_NODES, NODE_FOLDER } from "../../backups/core/rebuild.ts";
+import { nodeAddresses } from "../../backups/nodes/layouts/blueprint.ts";
 import { type NewNode, onEach, type Spares } from "./new-nodes.ts";
 
 const INSPECT = readScript(import.meta.url, "inspect.sh", { FOLDER: NODE_FOLDER });

@@ -6,12 +6,12 @@ import { createError } from "../../../core/errors.ts";
 import { type AnyObject, getString } from "../../../core/kube/api-signs.ts";
 import { minorVersion } from "../../../core/versions.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
-import type { PlacedFile } from "../../../nodes/layouts/blueprint.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { NODE_FOLDER, NODE_SNAPSHOT } from "../../backups/core/rebuild.ts";
 import type { Distribution, Original } from "../../backups/kit/original.ts";
 import { podContainers, workloadName } from "../../backups/kit/workload.ts";
+import type { PlacedFile } from "../../backups/nodes/layouts/blueprint.ts";
 import { exportVariables, type NewNode, type NewNodes, onEach } from "./new-nodes.ts";
 import type { Mirror } from "./seal.ts";
 

@@ -10,6 +10,7 @@ import { recordField } from "../../../core/records/recorded.ts";
 import { THIS_MACHINE } from "../../../core/target/need.ts";
 import type { NewMachines, Residue } from "../../../core/target/target.ts";
 import type { NeedCheck } from "../../../operations/need-checks.ts";
+import type { RehearsalPrograms } from "../../../operations/offline/rehearsal-programs.ts";
 import type { OpEntry } from "../../../operations/op-table.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -34,7 +35,6 @@ import {
   type RehearseOp,
   rehearseBackup,
 } from "../../backups/targets/rehearsal/backup.ts";
-import type { RehearsalPrograms } from "../../backups/targets/rehearsal/programs.ts";
 import { type BackupOptions, backupEntry } from "../../backups/targets/rehearsal/rehearse.ts";
 import { buildCopy, type Prepared } from "../build.ts";
 import { discardCopy } from "../discard.ts";

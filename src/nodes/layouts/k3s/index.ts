@@ -47,6 +47,7 @@ echo "== runtime"; grep -s sandbox ${dataDir}/agent/etc/containerd/config.toml`,
   return {
     ...layout,
     serverProcess: "k3s-server",
-    rebuild: async () => (await import("../rebuild/k3s.ts")).k3sRebuild(dataDir),
+    rebuild: async () =>
+      (await import("../../../features/backups/nodes/layouts/k3s.ts")).k3sRebuild(dataDir),
   };
 }

@@ -64,5 +64,6 @@ export const kubeadm: Layout = {
   },
   certificates: kubeadmCertificates,
   upgrade: kubeadmUpgrade,
-  rebuild: async () => (await import("../rebuild/kubeadm.ts")).kubeadmRebuild,
+  rebuild: async () =>
+    (await import("../../../features/backups/nodes/layouts/kubeadm.ts")).kubeadmRebuild,
 };

@@ -8,7 +8,6 @@ import { backupOperations } from "../../../core/operations/backups.ts";
 import { dataOperations } from "../../../core/operations/data.ts";
 import { OPERATIONS, type Op, type OpOf } from "../../../core/operations/index.ts";
 import { snapshotOperations } from "../../../core/operations/snapshots.ts";
-import type { RehearsalPrograms } from "../../../features/backups/targets/rehearsal/programs.ts";
 import { backupEntry } from "../../../features/backups/targets/rehearsal/rehearse.ts";
 import { customOps } from "../../../operations/custom-ops.ts";
 import { diskOps } from "../../../operations/disk/ops.ts";
@@ -23,6 +22,7 @@ import {
   type SnapshotOp,
 } from "../../../operations/etcd/snapshot/snapshot.ts";
 import { kubeOps } from "../../../operations/kube/ops.ts";
+import type { RehearsalPrograms } from "../../../operations/offline/rehearsal-programs.ts";
 import {
   familyEntries,
   needsNothing,

@@ -10,6 +10,7 @@ import { THIS_MACHINE } from "../../../../core/target/need.ts";
 import { readPacking } from "../../../../operations/etcd/backup.ts";
 import { RESTORE_TOOL, SCRATCH_LOG_BYTES } from "../../../../operations/etcd/snapshot/needs.ts";
 import type { Found, NeedCheck } from "../../../../operations/need-checks.ts";
+import type { RehearsalPrograms } from "../../../../operations/offline/rehearsal-programs.ts";
 import type { OpEntry } from "../../../../operations/op-table.ts";
 import { findFile, needsSpace } from "../../../../operations/runner-needs.ts";
 import { snapshotTool } from "../../../../system/assets/etcd.ts";
@@ -36,7 +37,6 @@ import {
   rehearseBackup,
 } from "./backup.ts";
 import { chooseEtcd } from "./choose-etcd.ts";
-import type { RehearsalPrograms } from "./programs.ts";
 
 export interface BackupOptions extends Pick<RehearsalContext, "scratchDir"> {
   /** Called only when a snapshot is rehearsed. */

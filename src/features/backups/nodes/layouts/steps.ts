@@ -1,10 +1,10 @@
 // Parts of the rebuild procedures that distributions share.
 import { posix } from "node:path";
 import { stringify } from "yaml";
-import { say } from "../../../text/say.ts";
-import { redact } from "../../../util/redact.ts";
-import { shellWords } from "../../../util/shell-words.ts";
-import type { ApiSetting, KitFile, PlacedFile } from "../blueprint.ts";
+import { say } from "../../../../text/say.ts";
+import { redact } from "../../../../util/redact.ts";
+import { shellWords } from "../../../../util/shell-words.ts";
+import type { ApiSetting, KitFile, PlacedFile } from "./blueprint.ts";
 
 export interface Flag {
   readonly name: string;

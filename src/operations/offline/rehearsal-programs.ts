@@ -1,8 +1,8 @@
 // The programs of a rehearsal, which are looked up only when a backup needs them.
-import type { TargetHost } from "../../../../core/target/target-type.ts";
-import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
-import { findOptions } from "../../../../system/assets/find-options.ts";
-import type { RehearsalContext } from "./backup.ts";
+import type { TargetHost } from "../../core/target/target-type.ts";
+import type { RehearsalContext } from "../../features/backups/targets/rehearsal/backup.ts";
+import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
+import { findOptions } from "../../system/assets/find-options.ts";
 
 export type RehearsalPrograms = Pick<RehearsalContext, "kubeTools" | "etcdOf" | "env">;
 
@@ -13,13 +13,13 @@ export function rehearsalPrograms(host: TargetHost): RehearsalPrograms {
   return {
     env: host.env,
     etcdOf: async (minor, signal) => {
-      const { findEtcd } = await import("../../../../system/assets/etcd.ts");
+      const { findEtcd } = await import("../../system/assets/etcd.ts");
       const etcd = etcds.get(minor) ?? findEtcd(options, signal, minor);
       etcds.set(minor, etcd);
       return etcd;
     },
     kubeTools: async (signal) => {
-      const { findKubernetes } = await import("../../../../system/assets/kube.ts");
+      const { findKubernetes } = await import("../../system/assets/kube.ts");
       return findKubernetes(options, { kwok: false }, signal);
     },
   };

@@ -1,8 +1,8 @@
 // A distribution's procedure for rebuilding a cluster on new machines.
 
-import { type AnyObject, getObjects, getString } from "../../core/kube/api-signs.ts";
-import type { NewNodeName } from "../../features/backups/core/rebuild.ts";
-import type { Text } from "../../text/say.ts";
+import { type AnyObject, getObjects, getString } from "../../../../core/kube/api-signs.ts";
+import type { Text } from "../../../../text/say.ts";
+import type { NewNodeName } from "../../core/rebuild.ts";
 
 /** The objects that record how a cluster was set up, from its snapshot or its API. */
 export interface ClusterSetup {

@@ -1,16 +1,16 @@
 // Rebuilds a kubeadm cluster: keys first, then etcd, then `kubeadm init` on the restored data.
-import { getPath, getString } from "../../../core/kube/api-signs.ts";
-import { readScript } from "../../../system/read-script.ts";
-import { type Message, say, type Text } from "../../../text/say.ts";
-import { shellWords } from "../../../util/shell-words.ts";
+import { getPath, getString } from "../../../../core/kube/api-signs.ts";
+import { PKI } from "../../../../nodes/layouts/kubeadm/paths.ts";
+import { readScript } from "../../../../system/read-script.ts";
+import { type Message, say, type Text } from "../../../../text/say.ts";
+import { shellWords } from "../../../../util/shell-words.ts";
 import type {
   Blueprint,
   ClusterSetup,
   KitFile,
   PlacedFile,
   RebuildProcedures,
-} from "../blueprint.ts";
-import { PKI } from "../kubeadm/paths.ts";
+} from "./blueprint.ts";
 import {
   deriveConfig,
   isClusterFlag,

@@ -3,11 +3,11 @@
 // cmd/kubeadm/app/phases/controlplane/manifests.go and volumes.go.
 import { posix } from "node:path";
 import { parseDocument } from "yaml";
-import { type AnyObject, getObjects, getPath, getString } from "../../../core/kube/api-signs.ts";
-import { isObject } from "../../../util/json.ts";
-import type { ApiSetting, ClusterSetup, KitFile } from "../blueprint.ts";
-import { nodeAddresses } from "../blueprint.ts";
-import { PKI } from "../kubeadm/paths.ts";
+import { type AnyObject, getObjects, getPath, getString } from "../../../../core/kube/api-signs.ts";
+import { PKI } from "../../../../nodes/layouts/kubeadm/paths.ts";
+import { isObject } from "../../../../util/json.ts";
+import type { ApiSetting, ClusterSetup, KitFile } from "./blueprint.ts";
+import { nodeAddresses } from "./blueprint.ts";
 import { type Flag, findFlagFiles, isPortable, parseFlags, toApiSettings } from "./steps.ts";
 
 const COMPONENTS = {

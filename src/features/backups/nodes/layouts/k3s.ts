@@ -1,18 +1,18 @@
 // Rebuilds a k3s cluster. The authorities are inside the snapshot, encrypted with the server's
 // token.
-import { type AnyObject, getPath, getString } from "../../../core/kube/api-signs.ts";
-import { readScript } from "../../../system/read-script.ts";
-import { type Message, say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
-import { parseJson } from "../../../util/json.ts";
+import { type AnyObject, getPath, getString } from "../../../../core/kube/api-signs.ts";
+import { readScript } from "../../../../system/read-script.ts";
+import { type Message, say } from "../../../../text/say.ts";
+import { groupBy } from "../../../../util/group-by.ts";
+import { parseJson } from "../../../../util/json.ts";
 import type {
   Blueprint,
   ClusterSetup,
   KitFile,
   PlacedFile,
   RebuildProcedures,
-} from "../blueprint.ts";
-import { nodeAddresses } from "../blueprint.ts";
+} from "./blueprint.ts";
+import { nodeAddresses } from "./blueprint.ts";
 import {
   type Flag,
   findFlagFiles,
