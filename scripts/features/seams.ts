@@ -7,6 +7,12 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   "restore-histories": null,
 
   // Playbooks and targets.
+  "target-types": ["CreateTargetType", "core/target/target-type.ts"],
+  "kind-deployers": ["KindDeployer", "targets/kind/deployer.ts"],
+  "machine-makers": ["MachineMaker", "targets/standalone/machine-maker.ts"],
+  "offline-operations": ["OfflineOperations", "operations/offline/context.ts"],
+  "kube-calls": ["KubeCalls", "operations/kube/calls.ts"],
+  "residue-finders": ["ResidueFinder", "operations/kube/residue/finder.ts"],
   drills: ["Drill", "core/drill.ts"],
   assertions: ["Assertion", "core/assertion.ts"],
   probes: ["ProbeKind", "core/probe.ts"],

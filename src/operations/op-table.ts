@@ -1,6 +1,7 @@
 // A target type's handlers for each operation. The table keeps each implementation next to its
 // description.
 
+import { missingFeature } from "../core/missing-feature.ts";
 import type { Op, OpOf } from "../core/operations/index.ts";
 import type { Need } from "../core/target/need.ts";
 import type { Json } from "../util/json.ts";
@@ -71,3 +72,12 @@ export async function checkOpNeeds(
     signal,
   );
 }
+
+/** Stands in for an operation whose handler belongs to a feature that this build lacks. */
+export const missingHandler = {
+  perform: async ({ op }: Op): Promise<never> => {
+    throw missingFeature(op);
+  },
+  describe: ({ op }: Op): string => op,
+  needs: needsNothing,
+};

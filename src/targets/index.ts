@@ -3,7 +3,7 @@
 
 import { createError } from "../core/errors.ts";
 import type { TargetName, TargetType } from "../core/target/target-type.ts";
-import { createSitesType } from "../features/sites/targets/type.ts";
+import { featureTargetTypes } from "../features/joined/target-types.ts";
 import { say } from "../text/say.ts";
 import { kindType } from "./kind/type.ts";
 import { localType } from "./local/type.ts";
@@ -16,7 +16,7 @@ export const targetTypes: readonly [TargetType, ...TargetType[]] = [
   kindType,
   clusterType,
   standaloneType,
-  createSitesType(requireType),
+  ...featureTargetTypes.map((create) => create(requireType)),
 ];
 
 /** A target in the form that `--target` takes. */

@@ -197,3 +197,6 @@ export interface TargetType {
   /** Name of the context in the kubeconfigs that `firedrill up` writes. */
   readonly contextName: (name: string) => string;
 }
+
+/** A feature's target type. It gets the registry's lookup, so that its targets can hold others. */
+export type CreateTargetType = (requireType: (name: TargetName) => TargetType) => TargetType;

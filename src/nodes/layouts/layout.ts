@@ -4,7 +4,6 @@
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Op, OpOf } from "../../core/operations/index.ts";
 import type { Capability } from "../../core/target/target.ts";
-import { type RebuildProcedures } from "../../features/backups/nodes/layouts/blueprint.ts";
 import type { NeedCheck } from "../../operations/need-checks.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
@@ -27,8 +26,6 @@ export interface Layout {
   readonly shell: LayoutShell;
   readonly certificates: CertificateProcedures;
   readonly upgrade: UpgradeProcedures | null;
-  /** Loaded on demand. Absent if Firedrill can't rebuild such a cluster. */
-  readonly rebuild?: () => Promise<RebuildProcedures>;
 }
 
 interface EtcdLayout {

@@ -11,7 +11,8 @@ import type { KubeObject, Node, Workload } from "../../core/kube/objects.ts";
 import { KubeError } from "../../core/kube/status.ts";
 import { say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
-import { describeKubeOp, type KubeOp, performKubeOp } from "./ops.ts";
+import type { KubeOp } from "./calls.ts";
+import { describeKubeOp, performKubeOp } from "./ops.ts";
 
 const never = new AbortController().signal;
 const perform = async (kube: FakeKube, op: KubeOp) => performKubeOp(op, { kube }, never);

@@ -5,13 +5,21 @@ import { RETRY_BUDGET_MS } from "../../clients/kube/retry.ts";
 import { RUN_LABEL, STEP_LABEL, UNLABELLED_LABEL } from "../../core/kube/client.ts";
 import { floodName } from "../../core/kube/flood.ts";
 import { deadWebhookName } from "../../core/kube/webhooks.ts";
-import type { Op } from "../../core/operations/index.ts";
+import { restoreOperations } from "../../core/operations/restores.ts";
 import { patientKube } from "../../core/patient-kube.ts";
-import { RESTORE_CALLS } from "../../features/backups/operations/ops.ts";
+import { featureKubeCalls } from "../../features/joined/kube-calls.ts";
 import { plural } from "../../text/count.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
-import { type ApiCall, type ApiCalls, needsNothing, type OpTable, sameEntry } from "../op-table.ts";
+import {
+  type ApiCall,
+  type ApiCalls,
+  missingHandler,
+  needsNothing,
+  type OpTable,
+  sameEntry,
+} from "../op-table.ts";
+import { type KubeCalls, type KubeOp } from "./calls.ts";
 import { deleteCanaries } from "./canaries.ts";
 import type { KubeOpContext } from "./context.ts";
 import { cordon } from "./cordon.ts";
@@ -27,10 +35,10 @@ import { closeOpened, closeWebhooks, openUnanswered, openWebhooks } from "./webh
 import { addWebhook, removeWebhook } from "./webhooks.ts";
 import { wipeNamespace } from "./wipe.ts";
 
-export type KubeOp = Extract<Op, { op: `kube.${string}` | "wait.apiReady" }>;
+/** The operations whose handlers features bring. */
+const FEATURE_OPS = restoreOperations.map(({ name }) => name);
 
-const CALLS: ApiCalls<KubeOp["op"], KubeOpContext> = {
-  ...RESTORE_CALLS,
+const CALLS: ApiCalls<Exclude<KubeOp["op"], (typeof FEATURE_OPS)[number]>, KubeOpContext> = {
   // processes
   "wait.apiReady": {
     perform: (op, { kube }, signal) => waitApiReady(op.components, kube, signal),
@@ -160,7 +168,7 @@ const CALLS: ApiCalls<KubeOp["op"], KubeOpContext> = {
  * These operations as entries of a target's table. `context` is called only when one is performed.
  */
 export function kubeOps(context: () => KubeOpContext): Pick<OpTable, KubeOp["op"]> {
-  return sameEntry(Object.keys(CALLS) as KubeOp["op"][], {
+  return sameEntry([...FEATURE_OPS, ...Object.keys(CALLS)] as KubeOp["op"][], {
     perform: async (op, signal) => performKubeOp(op, context(), signal),
     describe: describeKubeOp,
     needs: needsNothing,
@@ -173,12 +181,19 @@ export async function performKubeOp(
   context: KubeOpContext,
   signal: AbortSignal,
 ): Promise<Json> {
-  // The other operations repeat their reads together with their writes, in `retryingCall`.
-  const kube = op.op in RESTORE_CALLS ? patientKube(context.kube, RETRY_BUDGET_MS) : context.kube;
-  return (CALLS[op.op] as ApiCall<KubeOp, KubeOpContext>).perform(op, { ...context, kube }, signal);
+  // The calls in this file repeat their reads together with their writes, in `retryingCall`.
+  const kube = op.op in CALLS ? context.kube : patientKube(context.kube, RETRY_BUDGET_MS);
+  return findCall(op).perform(op, { ...context, kube }, signal);
 }
 
 /** Describes the operation's API call. */
 export function describeKubeOp(op: KubeOp): string {
-  return (CALLS[op.op] as ApiCall<KubeOp, KubeOpContext>).describe(op);
+  return findCall(op).describe(op);
+}
+
+function findCall({ op }: KubeOp): ApiCall<KubeOp, KubeOpContext> {
+  const tables: readonly KubeCalls[] = [CALLS, ...featureKubeCalls];
+  const call = tables.find((table) => op in table)?.[op];
+  // A table's type guarantees that each call accepts the operation it is keyed by.
+  return (call as ApiCall<KubeOp, KubeOpContext> | undefined) ?? missingHandler;
 }

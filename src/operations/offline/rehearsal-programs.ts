@@ -1,10 +1,18 @@
 // The programs of a rehearsal, which are looked up only when a backup needs them.
 import type { TargetHost } from "../../core/target/target-type.ts";
-import type { RehearsalContext } from "../../features/backups/targets/rehearsal/backup.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
+import type { KubeTools } from "../../system/assets/kube.ts";
+import type { Env } from "../../util/files/user-folders.ts";
 
-export type RehearsalPrograms = Pick<RehearsalContext, "kubeTools" | "etcdOf" | "env">;
+export interface RehearsalPrograms {
+  /** Finds or installs the Kubernetes programs. */
+  readonly kubeTools: (signal: AbortSignal) => Promise<KubeTools>;
+  /** Finds or downloads a minor release. Throws TOOL_MISSING. */
+  readonly etcdOf?: (minor: string, signal: AbortSignal) => Promise<EtcdTools>;
+  /** Source of the bucket settings. */
+  readonly env: Env;
+}
 
 export function rehearsalPrograms(host: TargetHost): RehearsalPrograms {
   const options = findOptions(host, host.onProgress);

@@ -6,6 +6,7 @@ import {
   deploysAnything,
   overrideDeploy,
 } from "../../core/application/deploy.ts";
+import { missingFeature } from "../../core/missing-feature.ts";
 import type { KindTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type {
   StartedTarget,
@@ -15,6 +16,7 @@ import type {
 } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
+import type { KindDeployer } from "./deployer.ts";
 
 /** The smallest layout on which every drill has what it needs. */
 const DEFAULT_KIND: KindTargetSpec = { type: "kind", config: "ha", image: null, name: null };
@@ -167,12 +169,7 @@ async function makeKind(
     onProgress,
   };
   if (deploysAnything(spec.deploy))
-    return (await import("../../features/applications/targets/kind/deploy.ts")).createAndDeploy(
-      options,
-      spec.deploy,
-      cwd,
-      signal,
-    );
+    return (await loadDeployer()).createAndDeploy(options, spec.deploy, cwd, signal);
   await checkKind(options, false, signal);
   await createKind(options, signal);
 }
@@ -183,10 +180,12 @@ async function deploy(
   spec: DeploySpec,
   signal: AbortSignal,
 ): Promise<void> {
-  await (await import("../../features/applications/targets/kind/deploy.ts")).deployToExisting(
-    host,
-    name,
-    spec,
-    signal,
-  );
+  await (await loadDeployer()).deployToExisting(host, name, spec, signal);
+}
+
+async function loadDeployer(): Promise<KindDeployer> {
+  const { featureKindDeployers } = await import("../../features/joined/kind-deployers.ts");
+  const [deployer] = featureKindDeployers;
+  if (deployer === undefined) throw missingFeature("deploy");
+  return deployer;
 }

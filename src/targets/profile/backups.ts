@@ -5,8 +5,8 @@ import { volumePlace } from "../../core/backup/volume-access.ts";
 import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { TargetHost } from "../../core/target/target-type.ts";
-import type { BackupOp } from "../../features/backups/targets/rehearsal/backup.ts";
-import { backupEntry } from "../../features/backups/targets/rehearsal/rehearse.ts";
+import type { BackupOp } from "../../operations/offline/context.ts";
+import { offlineEntry } from "../../operations/offline/entry.ts";
 import { rehearsalPrograms } from "../../operations/offline/rehearsal-programs.ts";
 import type { OpEntry } from "../../operations/op-table.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
@@ -20,7 +20,7 @@ interface Cluster {
 }
 
 export function clusterBackups(host: TargetHost, cluster: Cluster): OpEntry<BackupOp> {
-  const entry = backupEntry({
+  const entry = offlineEntry({
     tools: (signal) => findEtcd(findOptions(host, host.onProgress), signal),
     rehearsal: rehearsalPrograms(host),
     scratchDir: join(cluster.dir, "scratch"),

@@ -7,17 +7,18 @@ import { rebuildOperations } from "../../core/operations/rebuild.ts";
 import { describeLack } from "../../core/target/need.ts";
 import { CAPABILITIES, type Capability, type Target } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
-import { backupEntry } from "../../features/backups/targets/rehearsal/rehearse.ts";
-import {
-  findCopies,
-  openRebuilder,
-  type RebuildOptions,
-} from "../../features/rebuild/targets/rebuild.ts";
+import { featureMachineMakers } from "../../features/joined/machine-makers.ts";
 import { customOps } from "../../operations/custom-ops.ts";
 import { RESTORE_TOOL } from "../../operations/etcd/snapshot/needs.ts";
 import { findNeeds } from "../../operations/need-checks.ts";
+import { offlineEntry } from "../../operations/offline/entry.ts";
 import { rehearsalPrograms } from "../../operations/offline/rehearsal-programs.ts";
-import { familyEntries, type OpEntry, type OpTable } from "../../operations/op-table.ts";
+import {
+  familyEntries,
+  missingHandler,
+  type OpEntry,
+  type OpTable,
+} from "../../operations/op-table.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
@@ -34,6 +35,7 @@ import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
 import { freezeWindows } from "../profile/freeze.ts";
 import { type StandaloneProfile, standaloneProfile } from "../profile/standalone.ts";
 import { isDisposableName, standaloneDir } from "./folders.ts";
+import type { RebuildOptions } from "./machine-maker.ts";
 import { noCluster, WITHOUT_CLUSTER } from "./without-cluster.ts";
 
 export function openStandalone(host: TargetHost, request: OpenRequest): Target {
@@ -53,11 +55,12 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   const lookUp = programs(host);
   const backups = { ...lookUp, scratchDir: join(dir, "scratch") };
-  const rebuilder = openRebuilder(backups, { dir, spares, knownIds });
+  const [maker] = featureMachineMakers;
+  const rebuilder = maker?.open(backups, { dir, spares, knownIds });
   const table: Partial<OpTable> = {
     ...customOps({ connection: WITHOUT_CLUSTER.connection, dir, prompt: onPrompt }),
-    ...familyEntries(backupOperations, backupEntry(backups)),
-    ...familyEntries(rebuildOperations, rebuilder.entry),
+    ...familyEntries(backupOperations, offlineEntry(backups)),
+    ...familyEntries(rebuildOperations, rebuilder?.entry ?? missingHandler),
   };
   // The table's type guarantees that each entry accepts the operation that it is named after.
   const entry = (op: Op): OpEntry<Op> => (table[op.op] as OpEntry<Op> | undefined) ?? noCluster();
@@ -84,7 +87,7 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
     ...(freeze === undefined ? {} : { freeze: freezeWindows(freeze) }),
     facts: async () => ({ versions: {}, constants: {}, sources: {}, limits: [] }),
     ...WITHOUT_CLUSTER,
-    newMachines: rebuilder.machines,
+    ...(rebuilder === undefined ? {} : { newMachines: rebuilder.machines }),
     perform: async (op, signal) => entry(op).perform(op, signal),
     describe: (op) => entry(op).describe(op),
     needs: async (ops, signal) => {
@@ -111,9 +114,9 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
     },
     disarmUndoTimer: async (id, signal) => (await disarmGuardian(dir, id, signal)) ?? true,
     undoTimers: async () => listGuardians(dir),
-    residue: async (ignoreTags) => findCopies(dir, ignoreTags),
+    residue: async (ignoreTags) => maker?.findCopies(dir, ignoreTags) ?? [],
     snapshotDir: join(dir, "snapshots"),
-    [Symbol.asyncDispose]: rebuilder[Symbol.asyncDispose],
+    [Symbol.asyncDispose]: async () => await rebuilder?.[Symbol.asyncDispose](),
   };
 }
 

@@ -51,10 +51,9 @@ export const standaloneType: TargetType = {
         say`to remove the target's profile: firedrill target remove ${name}`,
       );
     const { endGuardians } = await import("../cluster/undo-timers/guardian.ts");
-    const stopped = await (await import("../../features/rebuild/discard.ts")).discardCopies(
-      standaloneDir(home, name),
-      signal,
-    );
+    const { featureMachineMakers } = await import("../../features/joined/machine-makers.ts");
+    const [maker] = featureMachineMakers;
+    const stopped = (await maker?.discardCopies(standaloneDir(home, name), signal)) ?? [];
     endGuardians(standaloneDir(home, name));
     await rm(standaloneDir(home, name), { recursive: true, force: true });
     return { stopped };

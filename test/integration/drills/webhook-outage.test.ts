@@ -8,7 +8,8 @@ import { coversAccess, formatAccess, splitPermission } from "../../../src/core/k
 import { DEAD_WEBHOOK, type WebhookConfiguration } from "../../../src/core/kube/webhooks.ts";
 import type { Op } from "../../../src/core/operations/index.ts";
 import { webhookOutage } from "../../../src/drills/webhook-outage/index.ts";
-import { type KubeOp, performKubeOp } from "../../../src/operations/kube/ops.ts";
+import type { KubeOp } from "../../../src/operations/kube/calls.ts";
+import { performKubeOp } from "../../../src/operations/kube/ops.ts";
 import { findKubeResidue } from "../../../src/operations/kube/residue/residue.ts";
 import { undoProblems } from "../../../src/runner/undo/undo.ts";
 import { type FakeKube, fakeKube } from "../../support/fake-kube.ts";

@@ -3,7 +3,8 @@
 import { createError } from "../../../src/core/errors.ts";
 import { isNodeReady, type Node } from "../../../src/core/kube/objects.ts";
 import { type Op, type OpOf, opFacts } from "../../../src/core/operations/index.ts";
-import { type KubeOp, performKubeOp } from "../../../src/operations/kube/ops.ts";
+import type { KubeOp } from "../../../src/operations/kube/calls.ts";
+import { performKubeOp } from "../../../src/operations/kube/ops.ts";
 import { requireDrained } from "../../../src/targets/cluster/operations/upgrade/gate.ts";
 import { say } from "../../../src/text/say.ts";
 import { sleep } from "../../../src/util/clock.ts";

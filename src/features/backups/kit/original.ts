@@ -7,6 +7,7 @@ import { chooseLayout, resolveLayout } from "../../../nodes/layouts/index.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { say } from "../../../text/say.ts";
 import type { Blueprint, ClusterSetup, RebuildProcedures } from "../nodes/layouts/blueprint.ts";
+import { loadProcedures } from "../nodes/layouts/load-procedures.ts";
 import { type Content, contentName, readContent } from "./content.ts";
 import {
   isLeaving,
@@ -153,12 +154,12 @@ export interface Distribution {
 
 /** Throws TARGET_LACKS_CAPABILITY unless kubeadm or k3s made the cluster. */
 export async function findDistribution(setup: ClusterSetup): Promise<Distribution> {
-  const { paths, rebuild } = resolveLayout(chooseLayout(setup.nodes));
+  const choice = chooseLayout(setup.nodes);
+  const procedures = await loadProcedures(choice);
   const unsupported = say`Firedrill rebuilds only kubeadm and k3s clusters`;
-  if (rebuild === undefined) throw createError("TARGET_LACKS_CAPABILITY", unsupported);
-  const procedures = await rebuild();
+  if (procedures === null) throw createError("TARGET_LACKS_CAPABILITY", unsupported);
   const blueprint = procedures.blueprint(setup);
   if (blueprint.version === "")
     throw createError("TARGET_LACKS_CAPABILITY", say`${blueprint.obstacle ?? unsupported}`);
-  return { paths, procedures, blueprint };
+  return { paths: resolveLayout(choice).paths, procedures, blueprint };
 }

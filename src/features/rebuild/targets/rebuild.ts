@@ -5,15 +5,18 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { blameOverload, OVERLOAD_CURE } from "../../../core/backup/overload.ts";
 import { createError, errorSummary, errorText, FiredrillError } from "../../../core/errors.ts";
-import type { Op, OpOf } from "../../../core/operations/index.ts";
+import type { OpOf } from "../../../core/operations/index.ts";
 import { recordField } from "../../../core/records/recorded.ts";
 import { THIS_MACHINE } from "../../../core/target/need.ts";
-import type { NewMachines, Residue } from "../../../core/target/target.ts";
+import type { Residue } from "../../../core/target/target.ts";
 import type { NeedCheck } from "../../../operations/need-checks.ts";
-import type { RehearsalPrograms } from "../../../operations/offline/rehearsal-programs.ts";
-import type { OpEntry } from "../../../operations/op-table.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
+import type {
+  Rebuilder,
+  RebuildOp,
+  RebuildOptions,
+} from "../../../targets/standalone/machine-maker.ts";
 import { say } from "../../../text/say.ts";
 import { ifMissing } from "../../../util/attempt.ts";
 import { DeadlineError, monoMs } from "../../../util/clock.ts";
@@ -35,7 +38,7 @@ import {
   type RehearseOp,
   rehearseBackup,
 } from "../../backups/targets/rehearsal/backup.ts";
-import { type BackupOptions, backupEntry } from "../../backups/targets/rehearsal/rehearse.ts";
+import { backupEntry } from "../../backups/targets/rehearsal/rehearse.ts";
 import { buildCopy, type Prepared } from "../build.ts";
 import { discardCopy } from "../discard.ts";
 import { readFreeMemory } from "../new-nodes/containers.ts";
@@ -52,18 +55,9 @@ import {
   requireMemory,
 } from "../prepare.ts";
 
-type RebuildOp = Extract<Op, { op: `rebuild.${string}` }>;
 type PrepareOp = OpOf<"rebuild.prepare">;
-export type RebuildOptions = BackupOptions & {
-  readonly rehearsal: RehearsalPrograms;
-};
 
 const LEASE_MINUTES = { running: 10, kept: 24 * 60 };
-
-export interface Rebuilder extends AsyncDisposable {
-  readonly entry: OpEntry<RebuildOp>;
-  readonly machines: NewMachines;
-}
 
 export function openRebuilder(options: RebuildOptions, where: Omit<Place, "connected">): Rebuilder {
   const place: Place = { ...where, connected: [] };

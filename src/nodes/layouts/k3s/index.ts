@@ -47,7 +47,5 @@ echo "== runtime"; grep -s sandbox ${dataDir}/agent/etc/containerd/config.toml`,
   return {
     ...layout,
     serverProcess: "k3s-server",
-    rebuild: async () =>
-      (await import("../../../features/backups/nodes/layouts/k3s.ts")).k3sRebuild(dataDir),
   };
 }

@@ -64,6 +64,4 @@ export const kubeadm: Layout = {
   },
   certificates: kubeadmCertificates,
   upgrade: kubeadmUpgrade,
-  rebuild: async () =>
-    (await import("../../../features/backups/nodes/layouts/kubeadm.ts")).kubeadmRebuild,
 };

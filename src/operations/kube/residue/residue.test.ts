@@ -9,7 +9,8 @@ import {
 } from "../../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../../core/kube/objects.ts";
 import { opsSchema } from "../../../core/operations/index.ts";
-import { type KubeOp, performKubeOp } from "../ops.ts";
+import type { KubeOp } from "../calls.ts";
+import { performKubeOp } from "../ops.ts";
 import { findKubeResidue } from "./residue.ts";
 
 const never = new AbortController().signal;

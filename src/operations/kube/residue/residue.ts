@@ -22,7 +22,7 @@ import { WEBHOOK_CONFIGURATIONS } from "../../../core/kube/webhooks.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { joinClauses, recordField } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
-import { findFences } from "../../../features/backups/operations/velero/fence.ts";
+import { featureResidueFinders } from "../../../features/joined/residue-finders.ts";
 import { say } from "../../../text/say.ts";
 import { findStrayCanaries, strayResidue } from "../canaries.ts";
 import { findDeletionBlocker } from "../deletion-blocker.ts";
@@ -91,7 +91,7 @@ export async function findKubeResidue(
     strays,
     webhooks,
     floods,
-    policies,
+    ofFeatures,
   ] = await Promise.all([
     kube.list<Node>("nodes", held, signal),
     kube.list<Node>("nodes", { labelSelector: UNLABELLED_LABEL }, signal),
@@ -102,7 +102,7 @@ export async function findKubeResidue(
     findStrayCanaries(kube, signal),
     findHeldWebhooks(kube, counts, signal),
     findFloods(kube, counts, signal),
-    findFences(kube, counts, signal),
+    Promise.all(featureResidueFinders.map((find) => find(kube, counts, signal))),
   ]);
   const scaled = await Promise.all([
     ...deployments.items
@@ -125,7 +125,7 @@ export async function findKubeResidue(
       .filter(({ metadata }) => !isOfIgnoredRun(metadata.name, ignoreTags))
       .filter(counts)
       .map(namespaceResidue),
-    ...policies,
+    ...ofFeatures.flat(),
     ...strays.map(strayResidue),
   ];
 }

@@ -4,7 +4,7 @@ import type { Op, OpOf } from "../../../core/operations/index.ts";
 import type { Residue, UndoTimerState } from "../../../core/target/target.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
 import type { ControlPlaneRole } from "../../../nodes/layouts/processes.ts";
-import type { KubeOp } from "../../../operations/kube/ops.ts";
+import type { KubeOp } from "../../../operations/kube/calls.ts";
 import type { OpEntry } from "../../../operations/op-table.ts";
 import type { Json } from "../../../util/json.ts";
 import type { ClusterContext, ClusterMember, NodeScan } from "../context.ts";

@@ -8,7 +8,6 @@ import { backupOperations } from "../../../core/operations/backups.ts";
 import { dataOperations } from "../../../core/operations/data.ts";
 import { OPERATIONS, type Op, type OpOf } from "../../../core/operations/index.ts";
 import { snapshotOperations } from "../../../core/operations/snapshots.ts";
-import { backupEntry } from "../../../features/backups/targets/rehearsal/rehearse.ts";
 import { customOps } from "../../../operations/custom-ops.ts";
 import { diskOps } from "../../../operations/disk/ops.ts";
 import { diskReader } from "../../../operations/disk/reader.ts";
@@ -22,6 +21,7 @@ import {
   type SnapshotOp,
 } from "../../../operations/etcd/snapshot/snapshot.ts";
 import { kubeOps } from "../../../operations/kube/ops.ts";
+import { offlineEntry } from "../../../operations/offline/entry.ts";
 import type { RehearsalPrograms } from "../../../operations/offline/rehearsal-programs.ts";
 import {
   familyEntries,
@@ -94,7 +94,7 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
       }),
   };
   const run = runHere(paths.dir);
-  const backup = backupEntry({
+  const backup = offlineEntry({
     tools: async () => target.tools,
     scratchDir: paths.scratchDir,
     rehearsal: context.rehearsal,

@@ -4,7 +4,7 @@
 import { mkdir, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { volumeAccess } from "../../../../core/backup/volume-access.ts";
-import type { Op, OpOf } from "../../../../core/operations/index.ts";
+import type { OpOf } from "../../../../core/operations/index.ts";
 import { isOlderMinor } from "../../../../core/versions.ts";
 import { NAME_ANOTHER, readBackup } from "../../../../operations/etcd/backup.ts";
 import type { ScratchMember } from "../../../../operations/etcd/scratch/member.ts";
@@ -14,13 +14,12 @@ import {
   type SnapshotReport,
   verifySnapshot,
 } from "../../../../operations/etcd/snapshot/verify.ts";
+import type { RehearsalPrograms } from "../../../../operations/offline/rehearsal-programs.ts";
 import { type EtcdTools } from "../../../../system/assets/etcd-probe.ts";
-import type { KubeTools } from "../../../../system/assets/kube.ts";
 import { weakestIsolation } from "../../../../system/sandbox/isolation.ts";
 import { counted, messageText, say } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { monoMs, wallNow } from "../../../../util/clock.ts";
-import type { Env } from "../../../../util/files/user-folders.ts";
 import type { BackupEvidence } from "../../core/evidence.ts";
 import { type BackupFinding, type BackupInspection, finding } from "../../core/inspection.ts";
 import { judgeNamedFiles } from "../../kit/judge-kit.ts";
@@ -36,15 +35,10 @@ import { isFull, judgeSpace, readStoredQuota, type SnapshotSpace } from "./snaps
 import { readStoredCluster, type StoredCluster } from "./stored.ts";
 import { readStoredSetup } from "./stored-setup.ts";
 
-export type BackupOp = Extract<Op, { op: `backup.${string}` }>;
 export type RehearseOp = OpOf<"backup.rehearse">;
 
-export interface RehearsalContext extends EtcdChoice {
-  /** Finds or installs the Kubernetes programs. */
-  readonly kubeTools: (signal: AbortSignal) => Promise<KubeTools>;
+export interface RehearsalContext extends EtcdChoice, RehearsalPrograms {
   readonly scratchDir: string;
-  /** Source of the bucket settings. */
-  readonly env: Env;
   readonly onObject?: OnObject;
   /** Called if a restored etcd would be out of space. The caller then has to report that. */
   readonly onFull?: (sizeBytes: number) => void;

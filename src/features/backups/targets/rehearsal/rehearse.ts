@@ -1,4 +1,4 @@
-// Backup operations for the local target's operation table.
+// The handlers of the backup operations.
 
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -10,11 +10,10 @@ import { THIS_MACHINE } from "../../../../core/target/need.ts";
 import { readPacking } from "../../../../operations/etcd/backup.ts";
 import { RESTORE_TOOL, SCRATCH_LOG_BYTES } from "../../../../operations/etcd/snapshot/needs.ts";
 import type { Found, NeedCheck } from "../../../../operations/need-checks.ts";
-import type { RehearsalPrograms } from "../../../../operations/offline/rehearsal-programs.ts";
+import { type BackupOp, type OfflineContext } from "../../../../operations/offline/context.ts";
 import type { OpEntry } from "../../../../operations/op-table.ts";
 import { findFile, needsSpace } from "../../../../operations/runner-needs.ts";
 import { snapshotTool } from "../../../../system/assets/etcd.ts";
-import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../../system/exec.ts";
 import { requireConfinement } from "../../../../system/sandbox/sandbox.ts";
 import { openScratchFolder } from "../../../../system/scratch-folder.ts";
@@ -29,25 +28,12 @@ import { postgresFolder, removeScratchPostgres } from "../../database/scratch-po
 import { findBackup } from "../../find.ts";
 import { findClaim } from "../../volume.ts";
 import { removeReader } from "../../volume-pod.ts";
-import {
-  type BackupOp,
-  type RehearsalContext,
-  type RehearseOp,
-  readerNote,
-  rehearseBackup,
-} from "./backup.ts";
+import { type RehearsalContext, type RehearseOp, readerNote, rehearseBackup } from "./backup.ts";
 import { chooseEtcd } from "./choose-etcd.ts";
 
-export interface BackupOptions extends Pick<RehearsalContext, "scratchDir"> {
-  /** Called only when a snapshot is rehearsed. */
-  readonly tools: (signal: AbortSignal) => Promise<EtcdTools>;
-  /** Null for callers that only undo. */
-  readonly rehearsal: RehearsalPrograms | null;
-}
+type Context = Omit<RehearsalContext, "tools"> & Pick<OfflineContext, "tools">;
 
-type Context = Omit<RehearsalContext, "tools"> & Pick<BackupOptions, "tools">;
-
-export function backupEntry({ rehearsal, ...options }: BackupOptions): OpEntry<BackupOp> {
+export function backupEntry({ rehearsal, ...options }: OfflineContext): OpEntry<BackupOp> {
   const context: Context = { ...options, ...(rehearsal ?? { env: {}, kubeTools: noPrograms }) };
   const scratchFolder = ({ tag }: BackupOp): string => join(context.scratchDir, tag);
   return {

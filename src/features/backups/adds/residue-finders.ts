@@ -1,0 +1,3 @@
+import { findFences } from "../operations/velero/fence.ts";
+
+export const residueFinders = [findFences];

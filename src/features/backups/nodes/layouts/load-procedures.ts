@@ -1,0 +1,14 @@
+import type { LayoutChoice } from "../../../../nodes/layouts/index.ts";
+import type { RebuildProcedures } from "./blueprint.ts";
+
+/** Null if Firedrill can't rebuild such a cluster. */
+export async function loadProcedures(choice: LayoutChoice): Promise<RebuildProcedures | null> {
+  switch (choice.name) {
+    case "kubeadm":
+      return (await import("./kubeadm.ts")).kubeadmRebuild;
+    case "k3s":
+      return (await import("./k3s.ts")).k3sRebuild(choice.dataDir);
+    case "rke2":
+      return null;
+  }
+}

@@ -1,0 +1,3 @@
+import { createSitesType } from "../targets/type.ts";
+
+export const targetTypes = [createSitesType];

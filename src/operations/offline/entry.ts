@@ -1,0 +1,17 @@
+import type { Op } from "../../core/operations/index.ts";
+import { featureOfflineOperations } from "../../features/joined/offline-operations.ts";
+import { missingHandler, type OpEntry } from "../op-table.ts";
+import type { OfflineContext } from "./context.ts";
+
+/** Hands each offline operation to the feature that performs it. */
+export function offlineEntry(context: OfflineContext): OpEntry<Op> {
+  const tables = featureOfflineOperations.map((create) => create(context));
+  // A table's type guarantees that each entry accepts the operation it is keyed by.
+  const findEntry = ({ op }: Op): OpEntry<Op> =>
+    (tables.find((table) => op in table)?.[op] as OpEntry<Op> | undefined) ?? missingHandler;
+  return {
+    perform: (op, signal) => findEntry(op).perform(op, signal),
+    describe: (op) => findEntry(op).describe(op),
+    needs: (op, before) => findEntry(op).needs(op, before),
+  };
+}

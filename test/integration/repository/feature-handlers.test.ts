@@ -1,0 +1,25 @@
+// The compiler checks that a feature handles all operations of a family, but not that it is joined.
+import { expect, test, vi } from "vitest";
+import { backupOperations } from "../../../src/core/operations/backups.ts";
+import { restoreOperations } from "../../../src/core/operations/restores.ts";
+import { featureKindDeployers } from "../../../src/features/joined/kind-deployers.ts";
+import { featureKubeCalls } from "../../../src/features/joined/kube-calls.ts";
+import { featureMachineMakers } from "../../../src/features/joined/machine-makers.ts";
+import { featureOfflineOperations } from "../../../src/features/joined/offline-operations.ts";
+import type { OfflineContext } from "../../../src/operations/offline/context.ts";
+
+test("each restore operation has the handler of exactly one feature", () => {
+  const handled = featureKubeCalls.flatMap((calls) => Object.keys(calls));
+  expect(handled.toSorted()).toEqual(restoreOperations.map(({ name }) => name).toSorted());
+});
+
+test("each backup operation has the handler of exactly one feature", () => {
+  const context = { scratchDir: "", tools: vi.fn<OfflineContext["tools"]>(), rehearsal: null };
+  const handled = featureOfflineOperations.flatMap((create) => Object.keys(create(context)));
+  expect(handled.toSorted()).toEqual(backupOperations.map(({ name }) => name).toSorted());
+});
+
+test("there is one machine maker and one deployer, because targets use only the first", () => {
+  expect(featureMachineMakers).toHaveLength(1);
+  expect(featureKindDeployers).toHaveLength(1);
+});
