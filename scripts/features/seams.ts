@@ -16,6 +16,7 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   drills: ["Drill", "core/drill.ts"],
   assertions: ["Assertion", "core/assertion.ts"],
   probes: ["ProbeKind", "core/probe.ts"],
+  probers: ["ProberKind", "probes/probers/prober.ts"],
 
   // The runner.
 

@@ -5,9 +5,10 @@ import { feeds, probers } from "./probers/index.ts";
 import { planRows } from "./rows.ts";
 
 it("every probe kind has an implementation and describes all its parameters", () => {
-  expect([...Object.keys({ ...probers, ...feeds }), "site-ledger"].toSorted()).toEqual(
-    probes.map((kind) => kind.id),
-  );
+  const sampledBy = (who?: string) =>
+    probes.filter(({ traits }) => traits.sampledBy === who).map(({ id }) => id);
+  expect(Object.keys(probers).toSorted()).toEqual(sampledBy());
+  expect(Object.keys(feeds).toSorted()).toEqual(sampledBy("feed"));
   expect(probes.map((kind) => kind.id)).toEqual(probes.map((kind) => kind.id).toSorted());
   for (const kind of probes) {
     for (const [name, field] of Object.entries(kind.params.shape)) {

@@ -1,7 +1,7 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { SAMPLE } from "../../core/probe.ts";
-import { type OpenKube, sampledConnection, sampleWithin, serverOption } from "./kube-sample.ts";
-import { httpSample, type Prober, type SampleContext } from "./prober.ts";
+import { sampledConnection, sampleWithin, serverOption } from "./kube-sample.ts";
+import { httpSample, type OpenKube, type Prober, type SampleContext } from "./prober.ts";
 
 /** Readable by every authenticated user (role system:discovery). */
 const OPEN_TO_ALL = "/api";

@@ -1,9 +1,9 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { counterCanary } from "./canary.ts";
-import { type OpenKube, sampledConnection, sampleWithin, serverOption } from "./kube-sample.ts";
+import { sampledConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import { openLanes } from "./lanes.ts";
-import type { Prober, SampleContext } from "./prober.ts";
+import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
 
 /** Writes one of the row's own ConfigMaps. */
 export function apiWriteProber(context: SampleContext, open: OpenKube = openKube): Prober {

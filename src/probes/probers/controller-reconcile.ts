@@ -5,9 +5,9 @@ import type { KubeObject, Workload } from "../../core/kube/objects.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { deferred } from "../../util/deferred.ts";
 import { type Canary, type CanaryOwner, ROW_LABEL } from "./canary.ts";
-import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
+import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import { openLanes } from "./lanes.ts";
-import type { Prober, SampleContext } from "./prober.ts";
+import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
 
 /** The generation that a sample waits for, and the highest one observed since it began. */
 interface Waiter {

@@ -1,13 +1,7 @@
 // The sampling implementation of each probe kind. Only the probe worker loads this, because it
 // pulls in gRPC.
 
-import { commandStore } from "../../features/databases/probes/ledger/command-store.ts";
-import { dataLedgerProber } from "../../features/databases/probes/ledger/prober.ts";
-import { sqlStore } from "../../features/databases/probes/ledger/sql-store.ts";
-import {
-  startDataLedger,
-  volumeLedgerProber,
-} from "../../features/databases/probes/probers/volume-ledger.ts";
+import { featureProbers } from "../../features/joined/probers.ts";
 import { commandFeed } from "../command/feed.ts";
 import { serviceFeed } from "../service/feed.ts";
 import { apiReadProber } from "./api-read.ts";
@@ -49,33 +43,27 @@ export const feeds: Readonly<Record<string, (context: SampleContext) => Feed>> =
   service: (context) => serviceFeed(context),
 };
 
-export const probers: Readonly<Record<string, ProberKind>> = {
-  "api-read": { open: (context) => apiReadProber(context) },
-  "api-write": { open: (context) => apiWriteProber(context), canary: counter },
-  "command-ledger": { open: (context) => dataLedgerProber(context, commandStore) },
-  "controller-reconcile": {
-    open: (context) => controllerReconcileProber(context),
-    canary: deployment,
-  },
-  dns: { open: dnsProber },
-  "etcd-read": { open: etcdReadProber },
-  "etcd-redundancy": { open: etcdRedundancyProber },
-  "etcd-status": { open: etcdStatusProber },
-  "etcd-watch": { open: etcdWatchProber },
-  "etcd-write": { open: etcdWriteProber },
-  http: { open: httpProber },
-  "kube-redundancy": { open: (context) => kubeRedundancyProber(context) },
-  kubeconfig: { open: kubeconfigProber },
-  "mysql-ledger": {
-    open: (context) => dataLedgerProber(context, (...rest) => sqlStore("mysql", ...rest)),
-  },
-  "pod-network": { open: (context) => podNetworkProber(context) },
-  "pod-schedulable": { open: (context) => podSchedulableProber(context), canary: pod },
-  "postgres-ledger": {
-    open: (context) => dataLedgerProber(context, (...rest) => sqlStore("postgres", ...rest)),
-  },
-  tcp: { open: tcpProber },
-  "volume-ledger": { open: volumeLedgerProber, setUp: startDataLedger },
-  "watch-delivery": { open: (context) => watchDeliveryProber(context), canary: counter },
-  "workload-ready": { open: (context) => workloadReadyProber(context) },
-};
+const kinds: readonly ProberKind[] = [
+  { id: "api-read", open: apiReadProber },
+  { id: "api-write", open: apiWriteProber, canary: counter },
+  { id: "controller-reconcile", open: controllerReconcileProber, canary: deployment },
+  { id: "dns", open: dnsProber },
+  { id: "etcd-read", open: etcdReadProber },
+  { id: "etcd-redundancy", open: etcdRedundancyProber },
+  { id: "etcd-status", open: etcdStatusProber },
+  { id: "etcd-watch", open: etcdWatchProber },
+  { id: "etcd-write", open: etcdWriteProber },
+  { id: "http", open: httpProber },
+  { id: "kube-redundancy", open: kubeRedundancyProber },
+  { id: "kubeconfig", open: kubeconfigProber },
+  { id: "pod-network", open: podNetworkProber },
+  { id: "pod-schedulable", open: podSchedulableProber, canary: pod },
+  { id: "tcp", open: tcpProber },
+  { id: "watch-delivery", open: watchDeliveryProber, canary: counter },
+  { id: "workload-ready", open: workloadReadyProber },
+  ...featureProbers,
+];
+
+export const probers: Readonly<Record<string, ProberKind>> = Object.fromEntries(
+  kinds.map((kind) => [kind.id, kind]),
+);

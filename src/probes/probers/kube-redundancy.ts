@@ -7,9 +7,9 @@ import { SAMPLE } from "../../core/probe.ts";
 import { monoMs } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { type Following, follow } from "./follow.ts";
-import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
+import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import { isLeaseHeld, noteLease, type ObservedLease } from "./lease-clock.ts";
-import type { Prober, SampleContext } from "./prober.ts";
+import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
 import { followWorkloads } from "./workloads.ts";
 
 const HTTP_OK = 200;

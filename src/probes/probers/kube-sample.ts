@@ -3,7 +3,7 @@
 
 import { setMaxListeners } from "node:events";
 import { createError, errorText } from "../../core/errors.ts";
-import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
+import type { KubeConnection } from "../../core/kube/client.ts";
 import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
@@ -11,9 +11,6 @@ import { FRONT, NO_ENDPOINT } from "../rows.ts";
 import type { SampleTime } from "./canary.ts";
 import { classifyKubeError } from "./kube-code.ts";
 import type { SampleContext } from "./prober.ts";
-
-/** Opens a client with its own sockets. Overridden in tests. */
-export type OpenKube = (connection: KubeConnection) => KubeClient & Disposable;
 
 /** The target's Kubernetes connection. Throws if it has none. */
 export function requireKubeConnection(context: Pick<SampleContext, "connection">): KubeConnection {

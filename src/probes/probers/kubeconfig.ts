@@ -1,7 +1,7 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { readKubeconfig } from "../../clients/kube/config.ts";
-import { type OpenKube, sampleWithin } from "./kube-sample.ts";
-import { httpSample, type Prober, type SampleContext } from "./prober.ts";
+import { sampleWithin } from "./kube-sample.ts";
+import { httpSample, type OpenKube, type Prober, type SampleContext } from "./prober.ts";
 
 /** Readable only by authenticated users (role system:discovery). */
 const AUTHENTICATED_PATH = "/api";

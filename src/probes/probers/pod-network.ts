@@ -1,7 +1,7 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { serviceProxyTarget } from "../kinds/pod-network.ts";
-import { type OpenKube, requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
-import { httpSample, type Prober, type SampleContext } from "./prober.ts";
+import { requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
+import { httpSample, type OpenKube, type Prober, type SampleContext } from "./prober.ts";
 
 /**
  * Reads a pod's page through an API server, which returns 502 or 503 if it cannot reach the pod.

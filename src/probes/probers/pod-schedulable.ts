@@ -5,8 +5,8 @@ import { findCondition, type KubeObject, type Pod } from "../../core/kube/object
 import { SAMPLE } from "../../core/probe.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deferred } from "../../util/deferred.ts";
-import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
-import type { Prober, SampleContext } from "./prober.ts";
+import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
+import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
 
 /** Labels a pod with its row, so that each row watches only its own. */
 const PROBE_LABEL = "firedrill.dev/probe";

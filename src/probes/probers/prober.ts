@@ -1,5 +1,5 @@
 import type { DataLedgerCheck } from "../../core/data/data-ledger.ts";
-import type { KubeClient } from "../../core/kube/client.ts";
+import { type KubeClient, type KubeConnection } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
 import { SAMPLE, type SampleCode, statusCode } from "../../core/probe.ts";
 import type { Sample } from "../../core/records/event.ts";
@@ -92,9 +92,15 @@ export interface FeedSink {
   readonly warn: (line: Text) => void;
 }
 
+/** Opens a client with its own sockets. Overridden in tests. */
+export type OpenKube = (connection: KubeConnection) => KubeClient & Disposable;
+
 /** A probe kind's implementation and setup. */
 export interface ProberKind {
-  readonly open: (context: SampleContext) => Prober;
+  /** The id of its `ProbeKind`. */
+  readonly id: string;
+  /** Opens one row. Tests pass `openKube` to see which API calls it makes. */
+  readonly open: (context: SampleContext, openKube?: OpenKube) => Prober;
   /**
    * The object it creates in the run's namespace. One is created up front to check that admission
    * rules allow it.

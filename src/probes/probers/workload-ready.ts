@@ -4,8 +4,8 @@ import { placeText } from "../../core/target/obstacles.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { workloadQuery } from "../kinds/workload-ready.ts";
-import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
-import { failedSample, type Prober, type SampleContext } from "./prober.ts";
+import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
+import { failedSample, type OpenKube, type Prober, type SampleContext } from "./prober.ts";
 import { followWorkloads } from "./workloads.ts";
 
 /**

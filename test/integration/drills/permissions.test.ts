@@ -13,22 +13,12 @@ import {
 } from "../../../src/core/kube/permission.ts";
 import { type Op, opPermissions } from "../../../src/core/operations/index.ts";
 import { drills } from "../../../src/drills/index.ts";
-import { volumeLedgerProber } from "../../../src/features/databases/probes/probers/volume-ledger.ts";
 import { kubeadm } from "../../../src/nodes/layouts/kubeadm/index.ts";
 import type { KubeOp } from "../../../src/operations/kube/calls.ts";
 import { performKubeOp } from "../../../src/operations/kube/ops.ts";
 import { probes } from "../../../src/probes/index.ts";
 import { prepareKube } from "../../../src/probes/prepare-kube.ts";
-import { apiReadProber } from "../../../src/probes/probers/api-read.ts";
-import { apiWriteProber } from "../../../src/probes/probers/api-write.ts";
-import { controllerReconcileProber } from "../../../src/probes/probers/controller-reconcile.ts";
-import { kubeRedundancyProber } from "../../../src/probes/probers/kube-redundancy.ts";
-import type { OpenKube } from "../../../src/probes/probers/kube-sample.ts";
-import { podNetworkProber } from "../../../src/probes/probers/pod-network.ts";
-import { podSchedulableProber } from "../../../src/probes/probers/pod-schedulable.ts";
-import type { Prober, SampleContext } from "../../../src/probes/probers/prober.ts";
-import { watchDeliveryProber } from "../../../src/probes/probers/watch-delivery.ts";
-import { workloadReadyProber } from "../../../src/probes/probers/workload-ready.ts";
+import { probers } from "../../../src/probes/probers/index.ts";
 import type { PlannedRow } from "../../../src/probes/rows.ts";
 import { clusterMetrics } from "../../../src/targets/cluster/inspect/metrics.ts";
 import { waitNodesReady } from "../../../src/targets/cluster/operations/power/wait-ready.ts";
@@ -38,6 +28,7 @@ import { type FakeKube, fakeKube } from "../../support/fake-kube.ts";
 import { fakeNode } from "../../support/fake-node.ts";
 import { fakeOpener, RUN_NAMESPACE, sampleContext } from "../../support/kube-samples.ts";
 import { contextFor, memoryTarget } from "../../support/memory-target.ts";
+import { probeParams } from "../../support/probe-params.ts";
 
 const { signal } = new AbortController();
 /** Requested by every run, and open to every user. */
@@ -302,32 +293,17 @@ describe("assertions", () => {
 });
 
 describe("probes", () => {
-  const PROBERS: Readonly<Record<string, (context: SampleContext, open: OpenKube) => Prober>> = {
-    "api-read": apiReadProber,
-    "api-write": apiWriteProber,
-    "controller-reconcile": controllerReconcileProber,
-    "kube-redundancy": kubeRedundancyProber,
-    "pod-network": podNetworkProber,
-    "pod-schedulable": podSchedulableProber,
-    "volume-ledger": volumeLedgerProber,
-    "watch-delivery": watchDeliveryProber,
-    "workload-ready": workloadReadyProber,
-  };
+  // A feed needs a real pod, so test/pod/customers.test.ts runs it with the printed roles.
+  const ids = probes
+    .filter(({ needs, traits }) => needs.includes("kube") && traits.sampledBy !== "feed")
+    .map(({ id }) => id);
   test("every probe that needs the API is covered", () => {
-    // `service` needs a real pod, so test/pod/customers.test.ts runs it with the printed roles.
-    const ids = probes
-      .filter(({ id, needs }) => needs.includes("kube") && id !== "service")
-      .map(({ id }) => id);
-    expect(ids).toEqual(Object.keys(PROBERS));
+    expect(ids.filter((id) => probers[id] === undefined)).toEqual([]);
   });
 
-  test.each(Object.entries(PROBERS))("%s makes exactly the calls it declares", async (id, open) => {
+  test.each(ids)("%s makes exactly the calls it declares", async (id) => {
     const kube = workingKube();
-    const params: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
-      "pod-network": { service: "kube-system/kube-dns:metrics", path: "/metrics" },
-      "workload-ready": { namespace: "demo", kind: "deployments" },
-    };
-    const context = sampleContext({ deadlineMs: 100, params: params[id] ?? {} });
+    const context = sampleContext({ deadlineMs: 100, params: probeParams(id, "up") });
     const row = { type: id, params: context.params } as PlannedRow;
     // Canaries get a trial run before the first sample.
     await prepareKube(
@@ -335,9 +311,9 @@ describe("probes", () => {
       { connection: context.connection, runId: context.runId, open: fakeOpener(kube) },
       signal,
     );
-    const prober = open(context, fakeOpener(kube));
-    await prober.sample(1);
-    prober[Symbol.dispose]();
+    const prober = probers[id]?.open(context, fakeOpener(kube));
+    await prober?.sample(1);
+    prober?.[Symbol.dispose]();
     const declared = probes.find((each) => each.id === id)?.permissions?.(context.params) ?? [];
     expect(compare(inRunNamespace(declared), withoutNamespaces(kube.accesses))).toEqual(EXACT);
   });

@@ -8,12 +8,14 @@ import { assertions } from "../../../src/assertions/index.ts";
 import { rememberAll } from "../../../src/core/assertion.ts";
 import { FiredrillError } from "../../../src/core/errors.ts";
 import { SAMPLE } from "../../../src/core/probe.ts";
+import { isEtcdProbe } from "../../../src/core/probe-traits.ts";
 import type { Connection } from "../../../src/core/target/target.ts";
 import { probes } from "../../../src/probes/index.ts";
-import { feeds, probers } from "../../../src/probes/probers/index.ts";
+import { probers } from "../../../src/probes/probers/index.ts";
 import { fakeKube } from "../../support/fake-kube.ts";
 import { sampleContext } from "../../support/kube-samples.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
+import { probeParams } from "../../support/probe-params.ts";
 
 const { signal } = new AbortController();
 const CLOSED = "127.0.0.1:1";
@@ -31,23 +33,16 @@ writeFileSync(
 );
 
 const PODS = { namespace: "shop", selector: "app=db" };
-const DATABASE = { host: "127.0.0.1", port: 1, user: "app", database: "app" };
-/** Required parameters of each. */
+/** Required parameters of each assertion. */
 const PARAMS: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   // The in-memory target runs no program and returns 0.
   command: { argv: ["true"], exitCode: 1 },
-  "command-ledger": { write: ["false"], list: ["true"] },
-  dns: { name: "shop.test", server: CLOSED },
   http: { url: `http://${CLOSED}/` },
-  kubeconfig: { file: kubeconfig },
   metric: { url: `http://${CLOSED}/metrics`, metric: "up", above: 0 },
-  "mysql-ledger": DATABASE,
   "pod-command": { ...PODS, argv: ["true"] },
-  "postgres-ledger": DATABASE,
   "replicas-caught-up": PODS,
   "single-primary": PODS,
   "snapshot-fresh": { from: "backup", maxAge: "1h" },
-  tcp: { host: "127.0.0.1", port: 1 },
 };
 
 async function findPassing(
@@ -89,10 +84,11 @@ test("no probe succeeds where nothing listens", async () => {
     kube: { kubeconfig, context: null, servers: [], front: `https://${CLOSED}` },
   };
   // Probes that are sampled by another process, or by the runner, have their own tests.
-  const inProcess = probes.filter(({ id }) => feeds[id] === undefined && id !== "site-ledger");
+  const inProcess = probes.filter(({ traits }) => traits.sampledBy === undefined);
   const ids = inProcess.map(({ id }) => id);
   const succeeding = await findPassing(ids, async (id) => {
-    const params = inProcess[ids.indexOf(id)]?.params.parse(PARAMS[id] ?? {}) ?? {};
+    const params =
+      inProcess[ids.indexOf(id)]?.params.parse(probeParams(id, "down", kubeconfig)) ?? {};
     const shell = {
       env: {},
       surroundings: {
@@ -105,7 +101,7 @@ test("no probe succeeds where nothing listens", async () => {
     using prober = probers[id]?.open(
       sampleContext({
         connection,
-        endpoint: id.startsWith("etcd-") ? "m1" : "front",
+        endpoint: isEtcdProbe(id) ? "m1" : "front",
         params,
         shell,
       }),

@@ -1,0 +1,18 @@
+import type { ProberKind } from "../../../probes/probers/prober.ts";
+import { commandStore } from "../probes/ledger/command-store.ts";
+import { dataLedgerProber } from "../probes/ledger/prober.ts";
+import { sqlStore } from "../probes/ledger/sql-store.ts";
+import { startDataLedger, volumeLedgerProber } from "../probes/probers/volume-ledger.ts";
+
+export const probers: readonly ProberKind[] = [
+  { id: "command-ledger", open: (context) => dataLedgerProber(context, commandStore) },
+  {
+    id: "mysql-ledger",
+    open: (context) => dataLedgerProber(context, (...rest) => sqlStore("mysql", ...rest)),
+  },
+  {
+    id: "postgres-ledger",
+    open: (context) => dataLedgerProber(context, (...rest) => sqlStore("postgres", ...rest)),
+  },
+  { id: "volume-ledger", open: volumeLedgerProber, setUp: startDataLedger },
+];
