@@ -1,6 +1,5 @@
 import type { z } from "zod";
 import type { EarlierRehearsal } from "../features/backups/core/verdict.ts";
-import type { NodeFault } from "../features/predictions/core/records.ts";
 import type { Message, Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { ErrorCode } from "./errors.ts";
@@ -8,6 +7,7 @@ import type { Pair } from "./etcd/partition.ts";
 import type { FaultGoal } from "./fault-goal.ts";
 import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
+import type { NodeFault } from "./planning/node-fault.ts";
 import type { ProbeSpec } from "./probe.ts";
 import type { FromMessage } from "./records/recorded.ts";
 import type { SiteEffect } from "./records/site-effect.ts";

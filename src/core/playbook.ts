@@ -1,7 +1,6 @@
 // A playbook after parsing: every default filled in, every duration in milliseconds, every
 // parameter valid.
 
-import type { SiteSpec } from "../features/sites/core/records.ts";
 import type { Message } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { DeploySpec } from "./application/deploy.ts";
@@ -19,6 +18,7 @@ import type { SiteGoal } from "./records/site-effect.ts";
 import type { Rise } from "./rise.ts";
 import type { Runbook } from "./runbook/document.ts";
 import type { Machines, Values } from "./runbook/settings.ts";
+import type { SiteSpec } from "./sites/spec.ts";
 import type { Environment } from "./target/environment.ts";
 
 /**

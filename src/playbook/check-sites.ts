@@ -5,7 +5,7 @@ import {
   type Registry,
   stepExpectations,
 } from "../core/playbook.ts";
-import { SITE_LEDGER } from "../features/sites/core/records.ts";
+import { SITE_LEDGER } from "../core/sites/spec.ts";
 import { isObject } from "../util/json.ts";
 import type { Path, Report } from "./problem.ts";
 

@@ -1,8 +1,8 @@
 // A suite: playbooks to run one after the other on one cluster, by their paths.
 
 import { z } from "zod";
+import { briefShape, type ExerciseBrief } from "../core/exercise-brief.ts";
 import type { Problem } from "../core/playbook.ts";
-import { briefShape, type ExerciseBrief } from "../features/exercises/core/records/exercise.ts";
 import { plainValue } from "./expression.ts";
 import { checkSchema } from "./judge.ts";
 import { locateFinding, makeProblem } from "./locate-finding.ts";

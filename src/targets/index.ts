@@ -43,4 +43,4 @@ export function requireType({ type, name }: TargetName): TargetType {
   );
 }
 
-export { parseSites, withSites } from "../features/sites/targets/type.ts";
+export { parseSites, withSites } from "../core/sites/site-names.ts";

@@ -1,9 +1,9 @@
 // Stands in for the probe worker: the product's rows and sentinel, with samples from the model.
 
+import { VOLUME_LEDGER } from "../../src/core/data/data-ledger.ts";
 import { ensureNamespace } from "../../src/core/kube/run-namespace.ts";
 import { SAMPLE, WRITE } from "../../src/core/probe.ts";
 import type { Sample, SentinelWrite } from "../../src/core/records/event.ts";
-import { VOLUME_LEDGER } from "../../src/features/databases/core/volume-ledger.ts";
 import {
   compareDataLedger,
   type DataLedgerWrite,

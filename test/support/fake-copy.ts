@@ -1,8 +1,8 @@
 // A prediction's set-up with a stand-in for the scheduler: the first node with CPU to spare wins.
 import type { AnyObject } from "../../src/core/kube/api-signs.ts";
+import type { NodeFault } from "../../src/core/planning/node-fault.ts";
 import type { Objects, SourceNode, SourcePod } from "../../src/features/predictions/cluster.ts";
 import type { Copy, Placement, Stage } from "../../src/features/predictions/copy/copy.ts";
-import type { NodeFault } from "../../src/features/predictions/core/records.ts";
 import { listDepartures } from "../../src/features/predictions/departures.ts";
 import { readTimers } from "../../src/features/predictions/eviction.ts";
 import { type Cluster, indexCluster } from "../../src/features/predictions/index-cluster.ts";

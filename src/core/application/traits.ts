@@ -1,6 +1,5 @@
 // Reads the settings of a workload that decide whether its requests survive a fault.
 
-import type { WorkloadTraits } from "../../features/applications/core/records.ts";
 import { budgetNeed } from "../kube/budgets.ts";
 import {
   type KubeObject,
@@ -12,6 +11,7 @@ import {
 } from "../kube/objects.ts";
 import { type FoundWorkload, readWorkloadStatus } from "../kube/workload-status.ts";
 import { ownerKind } from "../records/reach.ts";
+import type { WorkloadTraits } from "./workload-traits.ts";
 import { type AppWorkload, findServingContainer } from "./workloads.ts";
 
 const KINDS = { deployments: "Deployment", statefulsets: "StatefulSet", daemonsets: "DaemonSet" };

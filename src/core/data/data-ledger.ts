@@ -50,3 +50,8 @@ export function lostWrites({
   );
   return checks.length === 0 ? null : checks.reduce((sum, lost) => sum + lost);
 }
+
+/** Name of the volume ledger's StatefulSet. */
+export const VOLUME_LEDGER = "volume-ledger";
+
+export const DATA_LEDGER_POD: string = `${VOLUME_LEDGER}-0`;

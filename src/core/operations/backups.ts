@@ -1,7 +1,6 @@
 // Operations that boot a backup in isolation on the runner's machine.
 import { z } from "zod";
-import { databaseCheck } from "../../features/backups/core/data/database-check.ts";
-import { comparisonSchema } from "../../features/backups/core/evidence.ts";
+import { comparisonSchema, databaseCheck } from "../backup/restore-options.ts";
 import { volumeAccess, volumePermissions, volumePlace } from "../backup/volume-access.ts";
 import { type Permission } from "../kube/permission.ts";
 import { type Known, operation, tag } from "./define.ts";

@@ -2,9 +2,9 @@
 // an operation's name.
 
 import { z } from "zod";
-import type { Disruption } from "../../features/applications/core/records.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
+import type { Disruption } from "../application/disruption.ts";
 import type { Permission } from "../kube/permission.ts";
 import type { Verdict } from "../outcome.ts";
 import type { RunSurroundings, Surroundings } from "../target/surroundings.ts";

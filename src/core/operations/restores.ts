@@ -1,11 +1,14 @@
 // Restores the user's objects and data through the Kubernetes API, as a copy beside the original or
 // from git.
 import { z } from "zod";
-import { cnpgPlace } from "../../features/backups/core/data/cloudnative-pg.ts";
-import { databaseCheck } from "../../features/backups/core/data/database-check.ts";
-import { COMPARED_RESOURCES, COPY_MODES } from "../../features/backups/core/velero.ts";
 import { type Message, say } from "../../text/say.ts";
 import { APPLIERS } from "../backup/gitops.ts";
+import {
+  COMPARED_RESOURCES,
+  COPY_MODES,
+  cnpgPlace,
+  databaseCheck,
+} from "../backup/restore-options.ts";
 import type { KubeSubject, KubeVerb, Permission } from "../kube/permission.ts";
 import { execPermissions } from "../kube/pod-output.ts";
 import { operation, tag } from "./define.ts";

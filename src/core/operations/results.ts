@@ -1,6 +1,5 @@
 // Reads results from operations that have run.
 
-import { type BackupEvidence, backupEvidence } from "../../features/backups/core/evidence.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { isObject, ownField } from "../../util/json.ts";
 import type { Act } from "../records/event.ts";
@@ -27,13 +26,6 @@ export function podOutages(acts: readonly Act[]): readonly PodOutage[] {
       { node: op.node, lastedMs: startedAtMs + afterMs - broke.startedAtMs, limitMs: op.timeoutMs },
     ];
   });
-}
-
-/** The results of a backup rehearsal; null for any other operation. */
-export function rehearsalEvidence(op: Op, evidence: Act["evidence"]): BackupEvidence | null {
-  return op.op === "backup.rehearse" || op.op === "rebuild.prepare"
-    ? backupEvidence(evidence)
-    : null;
 }
 
 /** Holds `writtenRunbook` in a run's folder. */
@@ -70,4 +62,9 @@ export function describeKept({ op, evidence }: Pick<Act, "op" | "evidence">): Te
   if (op.op === "kube.cordon" && !op.unschedulable && unschedulable === true)
     return say`node ${op.node} stays cordoned, because this step did not cordon it`;
   return null;
+}
+
+/** Whether an operation's evidence describes a snapshot that it restored into a temporary etcd. */
+export function rehearsesSnapshot({ op }: Op): boolean {
+  return op === "backup.rehearse" || op === "rebuild.prepare";
 }

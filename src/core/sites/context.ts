@@ -1,9 +1,9 @@
 // The view that a drill has of the two sites.
 
-import type { SiteSpec } from "../../features/sites/core/records.ts";
 import type { Text } from "../../text/say.ts";
 import type { SiteGoal } from "../records/site-effect.ts";
 import type { Target } from "../target/target.ts";
+import type { SiteSpec } from "./spec.ts";
 
 /** Each function describes what is wrong, and returns null if nothing is. */
 export interface SiteObserver {

@@ -1,8 +1,8 @@
+import { DATA_LEDGER_POD } from "../../core/data/data-ledger.ts";
 import type { ReadContext } from "../../core/drill.ts";
 import { canaryNamespace } from "../../core/kube/canaries.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { CANARY_NAMESPACE, type Permission } from "../../core/kube/permission.ts";
-import { DATA_LEDGER_POD } from "../../features/databases/core/volume-ledger.ts";
 import { say } from "../../text/say.ts";
 import { requireKube } from "./kube/kube.ts";
 

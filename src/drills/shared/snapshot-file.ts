@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { formatAge } from "../../core/backup/age.ts";
+import { formatAge } from "../../core/backup/format-age.ts";
 import type { ReadContext } from "../../core/drill.ts";
 import { createError, FiredrillError } from "../../core/errors.ts";
 import { snapshotSources } from "../../core/fields.ts";

@@ -3,11 +3,11 @@
 import { existsSync } from "node:fs";
 import { mkdir, stat } from "node:fs/promises";
 import { join } from "node:path";
+import type { Isolation } from "../../core/backup/isolation.ts";
 import { createError, errorSummary, FiredrillError } from "../../core/errors.ts";
 import { requireSpace } from "../../system/free-space.ts";
 import { openSandbox } from "../../system/sandbox/sandbox.ts";
 import { say, type Text } from "../../text/say.ts";
-import type { Isolation } from "./core/inspection.ts";
 import { MIN_FREE_BYTES } from "./extract.ts";
 
 export interface FetchCommand {

@@ -1,10 +1,10 @@
 // Turns `--lose zone` and the like into sets of nodes.
 import { createError } from "../../core/errors.ts";
+import type { NodeFault } from "../../core/planning/node-fault.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { nodePool, nodeZone, type SourceNode } from "./cluster.ts";
-import type { NodeFault } from "./core/records.ts";
 
 export interface Question {
   readonly how: NodeFault;

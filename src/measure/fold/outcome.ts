@@ -1,10 +1,10 @@
 // Decides a run's outcome and the reasons for it. A run never passes without evidence.
 
 import { opFacts } from "../../core/operations/index.ts";
-import { rehearsalEvidence } from "../../core/operations/results.ts";
 import type { Outcome, Verdict } from "../../core/outcome.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { recordedText } from "../../core/records/recorded.ts";
+import { rehearsalEvidence } from "../../features/backups/core/evidence.ts";
 import { backupHeadline } from "../../features/backups/core/headline.ts";
 import { restoredEvidence, restoredText } from "../../features/backups/core/restored.ts";
 import { sentence } from "../../text/layout.ts";

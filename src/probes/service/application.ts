@@ -2,6 +2,7 @@
 import { choosePort, clientPorts, findScheme } from "../../core/application/ports.ts";
 import { matchesEntry } from "../../core/application/selection.ts";
 import { type Autoscaler, readTraits } from "../../core/application/traits.ts";
+import type { WorkloadTraits } from "../../core/application/workload-traits.ts";
 import {
   type AppWorkload,
   isHeadless,
@@ -17,7 +18,6 @@ import {
   type PodDisruptionBudget,
   type Service,
 } from "../../core/kube/objects.ts";
-import type { WorkloadTraits } from "../../features/applications/core/records.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { ServiceParams } from "../kinds/service.ts";

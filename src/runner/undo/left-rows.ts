@@ -1,7 +1,7 @@
 // A killed run's ledger probes leave their rows in the team's databases.
 import type { RunEvent } from "../../core/records/event.ts";
+import { SITE_LEDGER } from "../../core/sites/spec.ts";
 import { TABLE_PREFIX } from "../../features/databases/probes/ledger/dialect.ts";
-import { SITE_LEDGER } from "../../features/sites/core/records.ts";
 import { type Message, say } from "../../text/say.ts";
 
 const SQL_LEDGERS = ["postgres-ledger", "mysql-ledger"];

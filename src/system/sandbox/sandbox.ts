@@ -4,8 +4,8 @@
 import { accessSync, constants, existsSync, mkdirSync, statSync } from "node:fs";
 import { cp } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
+import { type Isolation, isolation } from "../../core/backup/isolation.ts";
 import { createError } from "../../core/errors.ts";
-import { type Isolation, isolation } from "../../features/backups/core/inspection.ts";
 import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { sleep } from "../../util/clock.ts";

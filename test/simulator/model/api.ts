@@ -1,5 +1,6 @@
 // The Kubernetes API of a cluster: the fake one, with leases, budgets and programs in pods.
 
+import { DATA_LEDGER_POD } from "../../../src/core/data/data-ledger.ts";
 import type { KubeClient, PodCommand } from "../../../src/core/kube/client.ts";
 import {
   isPodHealthy,
@@ -8,7 +9,6 @@ import {
   type PodDisruptionBudget,
 } from "../../../src/core/kube/objects.ts";
 import { KubeError } from "../../../src/core/kube/status.ts";
-import { DATA_LEDGER_POD } from "../../../src/features/databases/core/volume-ledger.ts";
 import { say } from "../../../src/text/say.ts";
 import type { Cluster } from "./cluster.ts";
 import {

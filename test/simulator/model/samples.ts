@@ -1,5 +1,6 @@
 // The answer that each type of probe would get from the model at this moment.
 
+import { DATA_LEDGER_POD } from "../../../src/core/data/data-ledger.ts";
 import {
   isNodeReady,
   isPodHealthy,
@@ -10,7 +11,6 @@ import {
 import { isFiredrillObject } from "../../../src/core/kube/run-namespace.ts";
 import { readWorkloadStatus, type WorkloadQuery } from "../../../src/core/kube/workload-status.ts";
 import { SAMPLE, type SampleCode } from "../../../src/core/probe.ts";
-import { DATA_LEDGER_POD } from "../../../src/features/databases/core/volume-ledger.ts";
 import { workloadQuery } from "../../../src/probes/kinds/workload-ready.ts";
 import type { PlannedRow } from "../../../src/probes/rows.ts";
 import { isAlive } from "../../support/fake-components.ts";

@@ -1,36 +1,8 @@
 // What a run records about each workload of a team's application, and its result for each.
+
+import { type WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { FromMessage } from "../../../core/records/recorded.ts";
-
-/** A workload's settings before the fault. It holds no variable, command or other free text. */
-export interface WorkloadTraits {
-  /** "shop/web" */
-  readonly name: string;
-  readonly kind: string;
-  readonly replicas: number;
-  /** The HorizontalPodAutoscaler that sets `replicas`. */
-  readonly autoscaler?: string;
-  readonly hasVolumeClaim?: boolean;
-  /** The labels that select its pods. */
-  readonly labels: Readonly<Record<string, string>>;
-  readonly pods: readonly { readonly name: string; readonly node: string }[];
-  /** The container that answers its Service, and the port's name or number. */
-  readonly container: string;
-  readonly port: number | string;
-  readonly hasReadinessProbe: boolean;
-  readonly hasPreStop: boolean;
-  readonly gracePeriodS: number;
-  readonly rolloutStopsAll: boolean;
-  /** The rule that pulls its pods together, or else whether one keeps them apart. */
-  readonly placement: "nodeName" | "nodeSelector" | "podAffinity" | "spread" | "any";
-  readonly budgets: readonly {
-    readonly name: string;
-    /** Such as "minAvailable: 2". */
-    readonly setting: string;
-    /** It allows no eviction even while all pods are ready. */
-    readonly blocks: boolean;
-  }[];
-}
 
 /** A workload that a `service` probe was to ask, recorded before the first sample. */
 export interface WorkloadWatched extends FromMessage {
@@ -41,17 +13,6 @@ export interface WorkloadWatched extends FromMessage {
   readonly unasked?: string;
   /** Another run tests it, so this one's fault need not reach it. */
   readonly isBystander?: boolean;
-}
-
-/** An operation's effect on the pods of workloads. */
-export interface Disruption {
-  readonly type: "restart" | "crash" | "eviction" | "node";
-  /** Workloads and pods are "NAMESPACE/NAME". */
-  readonly workloads?: readonly string[];
-  readonly pods?: readonly string[];
-  readonly nodes?: readonly string[];
-  /** Workloads or pods that the operation could not replace, through their own fault. */
-  readonly stuck?: readonly string[];
 }
 
 export type CauseId =

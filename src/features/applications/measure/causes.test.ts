@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import type { WorkloadTraits } from "../core/records.ts";
+import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import { type Failure, listLikelyCauses } from "./causes.ts";
 
 const onNodes = (...nodes: string[]) =>

@@ -1,7 +1,9 @@
 // The settings of a workload that can explain its failure in one kind of fault.
 
+import type { Disruption } from "../../../core/application/disruption.ts";
+import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import { say, type Text } from "../../../text/say.ts";
-import type { CauseId, Disruption, LikelyCause, WorkloadTraits } from "../core/records.ts";
+import type { CauseId, LikelyCause } from "../core/records.ts";
 import {
   autoscalerPatch,
   budgetPatch,

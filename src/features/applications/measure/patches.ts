@@ -1,5 +1,5 @@
 // The changes that reports propose, as YAML that `kubectl patch` and Kustomize take as it is.
-import type { WorkloadTraits } from "../core/records.ts";
+import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 
 /** Enough for every node to learn that a pod is leaving. */
 export const PRE_STOP_S = 5;

@@ -1,4 +1,7 @@
 // Judges each workload of an application apart, and names the likely causes of its failure.
+
+import type { Disruption } from "../../../core/application/disruption.ts";
+import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import type { ObjectiveSpec } from "../../../core/objective.ts";
 import { opFacts } from "../../../core/operations/index.ts";
 import { declaredProbe } from "../../../core/records/customers.ts";
@@ -11,12 +14,7 @@ import { limitStrain } from "../../../measure/fold/limit-usage.ts";
 import { sentence } from "../../../text/layout.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
-import type {
-  Disruption,
-  WorkloadResult,
-  WorkloadTraits,
-  WorkloadWatched,
-} from "../core/records.ts";
+import type { WorkloadResult, WorkloadWatched } from "../core/records.ts";
 import { listLikelyCauses } from "./causes.ts";
 
 /** Undefined if the objective binds no fault. */

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorLine } from "../../../core/errors.ts";
+import { briefShape, type ExerciseBrief } from "../../../core/exercise-brief.ts";
 import { SUMS_FILE } from "../../../evidence/sums.ts";
 import {
   atPrint,
@@ -12,11 +13,7 @@ import {
   say,
   type Text,
 } from "../../../text/say.ts";
-import {
-  assumptionText,
-  briefShape,
-  type ExerciseBrief,
-} from "../../exercises/core/records/exercise.ts";
+import { assumptionText } from "../../exercises/core/records/exercise.ts";
 import { exerciseReader, storedExercise } from "../../exercises/evidence/files.ts";
 import { listExercises } from "../../exercises/journal/exercise-journal.ts";
 import type { IndexExercise } from "../report/history/exercises.ts";

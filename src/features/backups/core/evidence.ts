@@ -1,14 +1,12 @@
 // Results of a backup rehearsal, produced by `backup.rehearse` and read by reports.
 import { z } from "zod";
-import { isMessage, type Message } from "../../../text/say.ts";
-import { storedMessage } from "../../../text/stored.ts";
+import { messageShape } from "../../../core/backup/message-shape.ts";
+import { type Comparison } from "../../../core/backup/restore-options.ts";
+import type { Op } from "../../../core/operations/index.ts";
+import { rehearsesSnapshot } from "../../../core/operations/results.ts";
+import type { Act } from "../../../core/records/event.ts";
 import type { Json } from "../../../util/json.ts";
 
-/**
- * Structured form of the adjacent text. Null in 0.1 journals, for third-party text, and for
- * messages from a later version.
- */
-const message = z.preprocess(storedMessage, z.custom<Message>(isMessage)).nullable().catch(null);
 const dated = z.object({ where: z.string(), notAfter: z.string() });
 
 const contents = z.object({
@@ -31,7 +29,7 @@ const contents = z.object({
     .nullable(),
   /** The reason that no API server could serve it; null if one did. */
   notServed: z.string().nullable(),
-  notServedMessage: message,
+  notServedMessage: messageShape,
   /** The API server was still starting at the deadline, which says nothing about the backup. */
   startTimedOut: z.boolean().exactOptional(),
 });
@@ -51,7 +49,9 @@ const schema = z.object({
   revision: z.number().nullable(),
   keys: z.number().nullable(),
   /** The verification steps that ran. */
-  steps: z.array(z.object({ name: z.string(), ok: z.boolean(), detail: z.string(), message })),
+  steps: z.array(
+    z.object({ name: z.string(), ok: z.boolean(), detail: z.string(), message: messageShape }),
+  ),
   /** Time from the first byte read until etcd served it; null if it never did. */
   servedInMs: z.number().nullable(),
   /**
@@ -60,31 +60,15 @@ const schema = z.object({
   kubernetes: contents.nullable().default(null),
   /** Cause and fix of a failed restore; null on success. */
   problem: z
-    .object({ what: z.string(), message, cure: z.string().nullable(), cureMessage: message })
+    .object({
+      what: z.string(),
+      message: messageShape,
+      cure: z.string().nullable(),
+      cureMessage: messageShape,
+    })
     .nullable(),
 });
 export type BackupEvidence = z.output<typeof schema>;
-
-/** Reference for a backup's object counts: a live cluster or an earlier rehearsal. */
-export const comparisonSchema: z.ZodObject<{
-  what: z.ZodString;
-  cluster: z.ZodNullable<z.ZodString>;
-  objects: z.ZodRecord<z.ZodString, z.ZodNumber>;
-  mustMatch: z.ZodBoolean;
-}> = z.strictObject({
-  what: z.string().min(1).describe("A description for the report."),
-  cluster: z
-    .string()
-    .nullable()
-    .describe("The UID of its kube-system namespace, or null if unknown."),
-  objects: z.record(z.string(), z.number()).describe("Object counts by kind."),
-  mustMatch: z
-    .boolean()
-    .describe(
-      "Fail the run if the backup is from another cluster. If false, such a backup is not compared.",
-    ),
-});
-export type Comparison = z.output<typeof comparisonSchema>;
 
 export interface Difference {
   readonly kind: string;
@@ -112,4 +96,9 @@ export function differences(
 export function backupEvidence(value: Json | undefined): BackupEvidence | null {
   const parsed = schema.safeParse(value);
   return parsed.success ? parsed.data : null;
+}
+
+/** The results of a backup rehearsal; null for any other operation. */
+export function rehearsalEvidence(op: Op, evidence: Act["evidence"]): BackupEvidence | null {
+  return rehearsesSnapshot(op) ? backupEvidence(evidence) : null;
 }

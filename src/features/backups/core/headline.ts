@@ -1,6 +1,6 @@
 // A backup's verdict in one or two sentences, always with its age.
 
-import { formatAge } from "../../../core/backup/age.ts";
+import { formatAge } from "../../../core/backup/format-age.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
 import { sentence } from "../../../text/layout.ts";
 import { joinTexts } from "../../../text/lists.ts";

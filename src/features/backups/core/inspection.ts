@@ -1,8 +1,9 @@
 // Facts that an operation gathers about any kind of backup. `verdict.ts` judges them.
 import { z } from "zod";
+import { isolationShape } from "../../../core/backup/isolation.ts";
+import { messageShape } from "../../../core/backup/message-shape.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
-import { isMessage, type Message, messageText, say, type Text } from "../../../text/say.ts";
-import { storedMessage } from "../../../text/stored.ts";
+import { type Message, messageText, say, type Text } from "../../../text/say.ts";
 import { isObject, type Json } from "../../../util/json.ts";
 
 /**
@@ -12,8 +13,6 @@ import { isObject, type Json } from "../../../util/json.ts";
 export const QUESTIONS = ["right", "recent", "whole", "enough", "opens"] as const;
 export type Question = (typeof QUESTIONS)[number];
 
-const message = z.preprocess(storedMessage, z.custom<Message>(isMessage)).nullable().catch(null);
-
 export const findingShape = z.object({
   question: z.enum(QUESTIONS),
   /**
@@ -22,9 +21,9 @@ export const findingShape = z.object({
    */
   answer: z.enum(["yes", "no", "unknown", "warning"]),
   note: z.string(),
-  message,
+  message: messageShape,
   cure: z.string().nullable(),
-  cureMessage: message,
+  cureMessage: messageShape,
   /** The restore ran out of time, which says nothing about damage. */
   isLate: z.literal(true).exactOptional(),
   /** The data is intact, but a restored copy would reject writes. */
@@ -51,17 +50,6 @@ export const amountShape = z.object({
   lost: z.enum(["table", "rows"]).exactOptional(),
 });
 export type Amount = z.output<typeof amountShape>;
-
-export const isolationShape = z.object({
-  /**
-   * sandbox: confined by the kernel. user: ran as a user that owns nothing else. inspected: no
-   * outside path was reachable. cluster: a fenced copy.
-   */
-  by: z.enum(["sandbox", "user", "inspected", "cluster"]),
-  note: z.string(),
-  message,
-});
-export type Isolation = z.output<typeof isolationShape>;
 
 export const inspectionShape = z.object({
   kind: z.enum(["etcd", "k3s", "velero", "cnpg", "pgbackrest", "dump", "command"]),
@@ -116,10 +104,6 @@ export function finding(
 
 export function readOnlyFinding(answer: "no" | "warning", note: Text, cure: Text): BackupFinding {
   return { ...finding("whole", answer, note, cure), isReadOnly: true };
-}
-
-export function isolation(by: Isolation["by"], note: Text): Isolation {
-  return { by, note: messageText(note), message: toMessage(note) };
 }
 
 function toMessage(text: Text | null): Message | null {

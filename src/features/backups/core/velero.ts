@@ -10,30 +10,12 @@ import { wallNow } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
 
 export const VELERO_ADDRESS = /^velero:\/\/(schedule\/)?([a-z0-9][a-z0-9.-]*)$/;
-/**
- * idle: no restored container starts. isolated: containers start once a pod is proven to have no
- * outside access. open: no network restrictions.
- */
-export const COPY_MODES = ["idle", "isolated", "open"] as const;
 
 export const SCRATCH_PREFIX = "firedrill-copy-";
 
 export const RESTORE_LABEL = "velero.io/restore-name";
 export const SCHEDULE_LABEL = "velero.io/schedule-name";
 export const EXCLUDED_LABEL = "velero.io/exclude-from-backup";
-
-/** Resources compared with the live original. */
-export const COMPARED_RESOURCES = [
-  "persistentvolumeclaims",
-  "deployments",
-  "statefulsets",
-  "daemonsets",
-  "cronjobs.batch",
-  "services",
-  "serviceaccounts",
-  "configmaps",
-  "secrets",
-] as const;
 
 const LIST_MS = 30_000;
 const MAX_NAME_LENGTH = 63;

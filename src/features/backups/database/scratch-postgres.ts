@@ -15,6 +15,7 @@ import {
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
+import type { Isolation } from "../../../core/backup/isolation.ts";
 import { createError } from "../../../core/errors.ts";
 import {
   type Owner,
@@ -48,7 +49,6 @@ import {
 } from "../../../util/process-identity.ts";
 import { randomHex } from "../../../util/random.ts";
 import { psqlArgs } from "../core/data/database-check.ts";
-import type { Isolation } from "../core/inspection.ts";
 import { confineData, readTail } from "./scratch-data.ts";
 import {
   isPgBackRest,

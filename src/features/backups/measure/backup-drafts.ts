@@ -1,6 +1,6 @@
 // Findings of a rehearsed backup: its headline, the five questions, and the time to restore.
 
-import { formatAge } from "../../../core/backup/age.ts";
+import { formatAge } from "../../../core/backup/format-age.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { type Draft, WEIGHT } from "../../../measure/findings/draft.ts";

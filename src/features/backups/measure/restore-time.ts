@@ -3,13 +3,13 @@
 
 import { backupOperations } from "../../../core/operations/backups.ts";
 import { rebuildOperations } from "../../../core/operations/rebuild.ts";
-import { rehearsalEvidence } from "../../../core/operations/results.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { ObjectiveResult, RunRecord, StepResult } from "../../../core/records/record.ts";
 import { thresholdText } from "../../../measure/fold/words.ts";
 import { messageText, say, type Text } from "../../../text/say.ts";
 import { formatDuration, parseDuration } from "../../../util/duration.ts";
 import { ownField } from "../../../util/json.ts";
+import { rehearsalEvidence } from "../core/evidence.ts";
 import { findRebuildProblem } from "../core/rebuild.ts";
 import { restoredEvidence } from "../core/restored.ts";
 import { blockingAnswers, readVerdict } from "../core/verdict.ts";

@@ -1,5 +1,5 @@
 // Wording of the five backup questions, shared by all formats.
-import { formatAge } from "../../../core/backup/age.ts";
+import { formatAge } from "../../../core/backup/format-age.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
 import { formatInstant } from "../../../report/format.ts";

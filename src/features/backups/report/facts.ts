@@ -1,7 +1,7 @@
 // Backup facts as names and values, shared by the terminal and the report.
 
+import { type Comparison, comparisonSchema } from "../../../core/backup/restore-options.ts";
 import { backupOperations } from "../../../core/operations/backups.ts";
-import { rehearsalEvidence } from "../../../core/operations/results.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { formatInstant } from "../../../report/format.ts";
 import { formatCount } from "../../../text/count.ts";
@@ -9,12 +9,7 @@ import { abbreviateList, listNames } from "../../../text/lists.ts";
 import { counted, oneOrMany, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { formatSize } from "../../../util/size.ts";
-import {
-  type BackupEvidence,
-  type Comparison,
-  comparisonSchema,
-  differences,
-} from "../core/evidence.ts";
+import { type BackupEvidence, differences, rehearsalEvidence } from "../core/evidence.ts";
 import { itemsWithState, type RestoreSummary, restoredEvidence } from "../core/restored.ts";
 
 type Fact = readonly [name: Text, value: Text];

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { withKube } from "../../../assertions/kube-read.ts";
 import { defineAssertion } from "../../../core/assertion.ts";
+import { DATA_LEDGER_POD } from "../../../core/data/data-ledger.ts";
 import { canaryNamespace } from "../../../core/kube/canaries.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { recordField } from "../../../core/records/recorded.ts";
@@ -8,7 +9,6 @@ import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import {
   DATA_LEDGER_FILE,
-  DATA_LEDGER_POD,
   type DataLedgerLine,
   followDataLedger,
   parseDataLedgerLine,

@@ -2,15 +2,13 @@
 // lines and syncs each to disk before publishing it, so a line that was read once must never be
 // lost.
 
+import { DATA_LEDGER_POD } from "../../../core/data/data-ledger.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { CANARY_NAMESPACE, type Permission } from "../../../core/kube/permission.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline, every, monoMs, sleep } from "../../../util/clock.ts";
 
-/** Name of the StatefulSet. */
-export const VOLUME_LEDGER = "volume-ledger";
-export const DATA_LEDGER_POD: string = `${VOLUME_LEDGER}-0`;
 /** Mount path of the volume in the pod. */
 export const DATA_LEDGER_MOUNT = "/ledger";
 export const DATA_LEDGER_FILE: string = `${DATA_LEDGER_MOUNT}/lines`;

@@ -2,6 +2,7 @@
 
 import type { Io } from "../../../app/io.ts";
 import { errorText } from "../../../core/errors.ts";
+import type { ExerciseBrief } from "../../../core/exercise-brief.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { LANGUAGES } from "../../../text/languages.ts";
 import { joinWith, sentence } from "../../../text/layout.ts";
@@ -19,7 +20,7 @@ import {
 import type { OutsideCluster } from "../../readiness/collect.ts";
 import type { ReadinessReport } from "../../readiness/core/records.ts";
 import { type JudgeInput, judge } from "../../readiness/judge.ts";
-import type { ExerciseBrief, ExerciseCheck } from "../core/records/exercise.ts";
+import type { ExerciseCheck } from "../core/records/exercise.ts";
 import { expandHome } from "./signer.ts";
 
 const SAMPLE_MS = 10_000;

@@ -4,9 +4,9 @@ import { join, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { loadSigner } from "../../../app/signing.ts";
 import { createError } from "../../../core/errors.ts";
+import type { ExerciseBrief } from "../../../core/exercise-brief.ts";
 import type { Signer } from "../../../evidence/keys.ts";
 import { say } from "../../../text/say.ts";
-import type { ExerciseBrief } from "../core/records/exercise.ts";
 
 /**
  * `--key`, else the environment's key, else the suite's. Throws KEY_UNUSABLE if the suite's is

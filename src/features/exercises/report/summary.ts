@@ -1,5 +1,6 @@
 // Content shared by all formats of an exercise report.
 
+import type { ExerciseBrief } from "../../../core/exercise-brief.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
@@ -10,7 +11,6 @@ import { joinNames, joinTexts, listNames } from "../../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { diffRunbooks, type RunbookDiff } from "../../runbooks/measure/compare.ts";
-import type { ExerciseBrief } from "../core/records/exercise.ts";
 import type { DrillRecord, FoldedExercise } from "../core/records/exercise-record.ts";
 import { type Review, type ReviewFinding, SEVERITIES } from "../core/records/review.ts";
 import type { Runs } from "../measure/fold.ts";

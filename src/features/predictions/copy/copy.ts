@@ -1,12 +1,12 @@
 // A copy of the cluster in which a scenario is set up, and the real scheduler places pods.
 
 import { kubeErrorStatus } from "../../../core/kube/status.ts";
+import type { NodeFault } from "../../../core/planning/node-fault.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { mapAtOnce } from "../../../util/map-at-once.ts";
 import type { Objects, PodRules, SourceNode, SourcePod } from "../cluster.ts";
 import { dependsOnPods } from "../cluster.ts";
-import type { NodeFault } from "../core/records.ts";
 import { resize } from "../sizes.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import {

@@ -1,8 +1,8 @@
 // The objects that are written to the copy.
 import type { AnyObject } from "../../../core/kube/api-signs.ts";
 import type { KubeObject, KubeResource, Taint } from "../../../core/kube/objects.ts";
+import type { NodeFault } from "../../../core/planning/node-fault.ts";
 import type { Objects, PodRules, Selecting, SourceNode, SourcePod } from "../cluster.ts";
-import type { NodeFault } from "../core/records.ts";
 import { BARRIER_PROFILE } from "./control-plane.ts";
 
 export type Manifest = KubeObject & AnyObject;

@@ -1,5 +1,6 @@
 // Predictions for the loss or drain of nodes, and their comparison with a drill.
 import { z } from "zod";
+import { type NodeFault } from "../../../core/planning/node-fault.ts";
 
 /** Worst first. A workload that is not listed is unaffected. */
 export const ANSWERS = [
@@ -13,8 +14,6 @@ export const ANSWERS = [
   "degraded",
 ] as const;
 export type Answer = (typeof ANSWERS)[number];
-
-export type NodeFault = "lose" | "drain";
 
 export interface WorkloadPrediction<Words = string> {
   /** Such as "shop/deployment/cart". */

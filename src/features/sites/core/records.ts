@@ -1,17 +1,8 @@
-// A playbook's sites, and a run's records of them.
+// A run's records of its sites.
 import type { FromMessage } from "../../../core/records/recorded.ts";
 
-export const SITE_LEDGER = "site-ledger";
 export const SITE_FENCE = "site-fence";
 export const SITE_SWITCH = "site-switch";
-
-export interface SiteSpec {
-  readonly name: string;
-  /**
-   * IP addresses and networks at which customers reach it, and values of a probe's `siteHeader`.
-   */
-  readonly addresses: readonly string[];
-}
 
 /**
  * standby: has the writer's recent rows. readOnly: doesn't. blocked: is a primary, but acknowledged

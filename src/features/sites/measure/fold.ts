@@ -1,21 +1,21 @@
 // Turns what a run saw of two sites into switches, and into the times with two writers or no
 // standby.
 
+import { SITE_LEDGER } from "../../../core/sites/spec.ts";
 import { tallyRequests } from "../../../measure/availability.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
 import type { Evidence } from "../../../measure/recovery.ts";
 import { mergeSpans, overlapMs } from "../../../measure/spans.ts";
 import { roundMs } from "../../../measure/timeline.ts";
 import { groupBy } from "../../../util/group-by.ts";
-import {
-  type Answers,
-  type RoleSpan,
-  SITE_LEDGER,
-  type SiteEvent,
-  type SiteRole,
-  type SitesResult,
-  type Switch,
-  type Traffic,
+import type {
+  Answers,
+  RoleSpan,
+  SiteEvent,
+  SiteRole,
+  SitesResult,
+  Switch,
+  Traffic,
 } from "../core/records.ts";
 import { measureFenceMs } from "./fence-time.ts";
 

@@ -1,7 +1,8 @@
 // Works out which site gave each answer, and journals runs of equal ones.
 import type { ProbeSpec } from "../../../core/probe.ts";
+import type { SiteSpec } from "../../../core/sites/spec.ts";
 import { isInNetwork } from "../../../util/net/ip.ts";
-import type { Answers, SiteSpec } from "../core/records.ts";
+import type { Answers } from "../core/records.ts";
 
 /** Keeps the live page current, and bounds what a crash loses. */
 const MAX_RUN_MS = 2000;

@@ -4,6 +4,7 @@ import type { Playbook } from "../../../core/playbook.ts";
 import { type ProbeSpec, SAMPLE } from "../../../core/probe.ts";
 import type { RunEvent } from "../../../core/records/event.ts";
 import { siteTarget } from "../../../core/sites/sites.ts";
+import type { SiteSpec } from "../../../core/sites/spec.ts";
 import type { Surroundings } from "../../../core/target/surroundings.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { type ProbeEvents, startProbes } from "../../../probes/client.ts";
@@ -12,7 +13,6 @@ import { neededProbes } from "../../../runner/settle.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import { holdsWithin } from "../../../util/holds-within.ts";
-import type { SiteSpec } from "../core/records.ts";
 import { findSite } from "./answers.ts";
 
 /** An application may need a few requests to replace its connections to the database. */

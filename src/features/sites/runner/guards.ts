@@ -8,6 +8,7 @@ import {
   siteTarget,
   splitBySite,
 } from "../../../core/sites/sites.ts";
+import { SITE_LEDGER } from "../../../core/sites/spec.ts";
 import { STEP_KINDS } from "../../../core/step-kinds.ts";
 import type { Target } from "../../../core/target/target.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
@@ -18,7 +19,6 @@ import { readCluster } from "../../../runner/recheck.ts";
 import { type PlaybookContext, resolveSurroundings } from "../../../runner/surroundings.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { SITE_LEDGER } from "../core/records.ts";
 import { describeFailingArchive, mayDemote } from "./demotion.ts";
 import { findSiteLedgerParams, otherSite, readSiteStep } from "./steps.ts";
 import { readSites, type SiteState } from "./writers.ts";

@@ -2,12 +2,12 @@
 
 import type { Playbook } from "../../../core/playbook.ts";
 import { splitBySite } from "../../../core/sites/sites.ts";
+import { SITE_LEDGER } from "../../../core/sites/spec.ts";
 import type { Target } from "../../../core/target/target.ts";
 import type { ProbeEvents, ProbeRun, startProbes } from "../../../probes/client.ts";
 import type { ProbeSetup } from "../../../probes/protocol.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
-import { SITE_LEDGER } from "../core/records.ts";
 import type { Referee } from "./referee.ts";
 
 const STOP_MS = 30_000;

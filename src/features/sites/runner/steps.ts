@@ -3,8 +3,8 @@ import type { MethodStep, Playbook, Registry } from "../../../core/playbook.ts";
 import type { SiteEffect } from "../../../core/records/site-effect.ts";
 import type { SiteContext, SiteObserver } from "../../../core/sites/context.ts";
 import { siteTarget } from "../../../core/sites/sites.ts";
+import { SITE_LEDGER } from "../../../core/sites/spec.ts";
 import type { Target } from "../../../core/target/target.ts";
-import { SITE_LEDGER } from "../core/records.ts";
 import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
 
 export interface SiteStep extends SiteEffect {

@@ -5,8 +5,8 @@
 import type { ChildProcess } from "node:child_process";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Isolation } from "../../../core/backup/isolation.ts";
 import { createError, errorText, FiredrillError } from "../../../core/errors.ts";
-import type { Isolation } from "../../../features/backups/core/inspection.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { runTool, type ToolResult } from "../../../system/exec.ts";
 import { relayIn } from "../../../system/sandbox/relay.ts";

@@ -9,13 +9,13 @@ import {
   resolveTarget,
   type TargetChoice,
 } from "../../../../app/target/use-target.ts";
+import type { Comparison } from "../../../../core/backup/restore-options.ts";
 import { createError } from "../../../../core/errors.ts";
 import type { RunRecord } from "../../../../core/records/record.ts";
 import { targetText } from "../../../../targets/index.ts";
 import { say } from "../../../../text/say.ts";
 import { ifMissing } from "../../../../util/attempt.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
-import type { Comparison } from "../../core/evidence.ts";
 import { rehearsedBackups } from "../../report/facts.ts";
 
 /** Counts the objects in the `--against` cluster. Read-only. */

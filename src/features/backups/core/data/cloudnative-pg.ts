@@ -1,5 +1,6 @@
 // CloudNativePG clusters and backups. Fields follow api/v1 in version 1.30.
 
+import { cnpgPlace } from "../../../../core/backup/restore-options.ts";
 import { createError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import type { Condition, KubeObject } from "../../../../core/kube/objects.ts";
@@ -7,8 +8,6 @@ import { kubeErrorStatus } from "../../../../core/kube/status.ts";
 import { say } from "../../../../text/say.ts";
 import { longestIntervalMs } from "../../../../util/cron.ts";
 import type { BackupInspection } from "../inspection.ts";
-
-export const CNPG_ADDRESS = /^cnpg:\/\/([a-z0-9-]+)\/([a-z0-9.-]+)$/;
 
 const MAX_SERIES = 20;
 
@@ -70,11 +69,6 @@ interface FoundBackup {
   /** Backups that started later and have not completed. */
   readonly newer: readonly CnpgBackup[];
   readonly seriesAt: readonly string[];
-}
-
-export function cnpgPlace(from: string): { readonly namespace: string; readonly name: string } {
-  const [, namespace = "", name = ""] = CNPG_ADDRESS.exec(from) ?? [];
-  return { namespace, name };
 }
 
 export async function findCnpgBackup(

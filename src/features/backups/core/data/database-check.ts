@@ -1,6 +1,7 @@
 // Checks the contents of a restored PostgreSQL server.
 
 import { z } from "zod";
+import { type DatabaseCheck } from "../../../../core/backup/restore-options.ts";
 import { errorText } from "../../../../core/errors.ts";
 import { counted, messageText, say } from "../../../../text/say.ts";
 import { parseJson } from "../../../../util/json.ts";
@@ -14,25 +15,6 @@ import { type Amount, type BackupFinding, finding } from "../inspection.ts";
 import { type RestoredItem, restoredItem } from "../restored.ts";
 import { READ_TABLES, tablesShape } from "./database-tables.ts";
 import { judgeFailedWrite, judgeWrite, TRY_WRITE, writeShape } from "./database-writes.ts";
-
-export const databaseCheck = {
-  database: z
-    .string()
-    .min(1)
-    .optional()
-    .describe("The database to query. Defaults to the one with the most tables."),
-  query: z
-    .string()
-    .default("")
-    .describe(
-      "SQL that must succeed on the restored copy. The report shows the first 80 characters of the result.",
-    ),
-  prints: z
-    .string()
-    .default("")
-    .describe("The expected result, as `psql -At` prints it. By default, any result passes."),
-};
-export type DatabaseCheck = z.output<z.ZodObject<typeof databaseCheck>>;
 
 /**
  * Runs `psql -c` with `psqlArgs` and returns its output. On failure, the error contains psql's

@@ -1,10 +1,10 @@
 import { z } from "zod";
+import { CNPG_ADDRESS, cnpgPlace, databaseCheck } from "../../../../core/backup/restore-options.ts";
 import { defineDrill } from "../../../../core/drill.ts";
 import { opPermissions } from "../../../../core/operations/index.ts";
 import { requireKube } from "../../../../drills/shared/kube/kube.ts";
 import { refuseWideServices } from "../../core/cnpg-copy.ts";
-import { CNPG_ADDRESS, cnpgPlace, findCnpgBackup } from "../../core/data/cloudnative-pg.ts";
-import { databaseCheck } from "../../core/data/database-check.ts";
+import { findCnpgBackup } from "../../core/data/cloudnative-pg.ts";
 import { proveBackup, verdictFields } from "../shared/backup.ts";
 import { withinField } from "../shared/restored.ts";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
+import { databaseCheck } from "../../../../core/backup/restore-options.ts";
 import { backupSubject } from "../../../../core/backup/subject.ts";
 import { defineDrill } from "../../../../core/drill.ts";
-import { databaseCheck } from "../../core/data/database-check.ts";
 import { parsePgBackRestPlace } from "../../core/pgbackrest-address.ts";
 import { fetchField, omitEmpty, proveBackup, verdictFields } from "../shared/backup.ts";
 import { withinField } from "../shared/restored.ts";

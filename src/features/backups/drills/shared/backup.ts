@@ -1,5 +1,6 @@
 // Parameters and proof shared by all backup rehearsals.
 import { z } from "zod";
+import { comparisonSchema } from "../../../../core/backup/restore-options.ts";
 import { backupSubject } from "../../../../core/backup/subject.ts";
 import { volumeAccess, volumePlace } from "../../../../core/backup/volume-access.ts";
 import type { BackupHistory, Proof } from "../../../../core/drill.ts";
@@ -8,7 +9,6 @@ import { unproved } from "../../../../drills/shared/unproved.ts";
 import { say } from "../../../../text/say.ts";
 import { parseDuration } from "../../../../util/duration.ts";
 import type { Json } from "../../../../util/json.ts";
-import { comparisonSchema } from "../../core/evidence.ts";
 import { readInspection } from "../../core/inspection.ts";
 import { blockingAnswers, judgeBackup } from "../../core/verdict.ts";
 

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { COPY_MODES } from "../../../../core/backup/restore-options.ts";
 import { backupSubject } from "../../../../core/backup/subject.ts";
 import { defineDrill } from "../../../../core/drill.ts";
 import { createError } from "../../../../core/errors.ts";
@@ -6,7 +7,7 @@ import { NODE_POD_DEFAULTS } from "../../../../core/kube/node-pods.ts";
 import { opPermissions } from "../../../../core/operations/index.ts";
 import { requireKube } from "../../../../drills/shared/kube/kube.ts";
 import { say } from "../../../../text/say.ts";
-import { COPY_MODES, findVeleroBackup, VELERO_ADDRESS } from "../../core/velero.ts";
+import { findVeleroBackup, VELERO_ADDRESS } from "../../core/velero.ts";
 import { omitEmpty, proveBackup, verdictFields } from "../shared/backup.ts";
 import { splitNameList, withinField } from "../shared/restored.ts";
 

@@ -2,6 +2,7 @@
 // Backup is usable only in its own namespace.
 
 import { retryingCall } from "../../../../clients/kube/retry.ts";
+import { isolation } from "../../../../core/backup/isolation.ts";
 import { type KubeClient, STEP_LABEL } from "../../../../core/kube/client.ts";
 import type { Pod } from "../../../../core/kube/objects.ts";
 import { runInPod } from "../../../../core/kube/pod-output.ts";
@@ -24,7 +25,7 @@ import {
   type Psql,
   psqlArgs,
 } from "../../core/data/database-check.ts";
-import { type BackupInspection, isolation } from "../../core/inspection.ts";
+import type { BackupInspection } from "../../core/inspection.ts";
 import { type RestoredItem, type RestoreSummary, summarizeRestore } from "../../core/restored.ts";
 import { copyName } from "../scratch.ts";
 import {

@@ -1,6 +1,7 @@
 // Finds what a backup lacks: objects that its workloads need, and objects that the live original
 // has.
 
+import { COMPARED_RESOURCES } from "../../../../core/backup/restore-options.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import {
   KUBE_RESOURCES,
@@ -14,12 +15,7 @@ import { joinNames } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import type { Amount } from "../../core/inspection.ts";
-import {
-  COMPARED_RESOURCES,
-  EXCLUDED_LABEL,
-  jobStartTime,
-  type VeleroJob,
-} from "../../core/velero.ts";
+import { EXCLUDED_LABEL, jobStartTime, type VeleroJob } from "../../core/velero.ts";
 import { isClusterManaged, type Listed, thingName } from "./compare.ts";
 import { hasFinished, isEphemeralClaim, type SavedObject } from "./contents.ts";
 import { flagged, missing, type Outcome } from "./outcome.ts";

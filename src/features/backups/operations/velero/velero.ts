@@ -1,5 +1,6 @@
 // Restores a Velero backup next to the original.
 
+import { isolation } from "../../../../core/backup/isolation.ts";
 import { type KubeClient, type KubeConnection, STEP_LABEL } from "../../../../core/kube/client.ts";
 import { objectName, type Pod } from "../../../../core/kube/objects.ts";
 import { podReferences } from "../../../../core/kube/pod-references.ts";
@@ -8,7 +9,7 @@ import { counted, say } from "../../../../text/say.ts";
 import { monoMs, wallNow } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import { reportProgress } from "../../../../util/op-progress.ts";
-import { type BackupInspection, finding, isolation } from "../../core/inspection.ts";
+import { type BackupInspection, finding } from "../../core/inspection.ts";
 import { type RestoreSummary, summarizeRestore } from "../../core/restored.ts";
 import {
   findVeleroBackup,

@@ -5,6 +5,7 @@ import type { ChildProcess } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { openKube } from "../../../../clients/kube/client.ts";
+import type { Isolation } from "../../../../core/backup/isolation.ts";
 import { createError, errorSummary, FiredrillError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { relayedArgs, relayIn, relayOut } from "../../../../system/sandbox/relay.ts";
@@ -24,7 +25,6 @@ import { kubePaths, localUrl } from "../../../../targets/local/target-kubernetes
 import { type Message, say } from "../../../../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../../../../util/clock.ts";
 import { poll } from "../../../../util/poll.ts";
-import type { Isolation } from "../../core/inspection.ts";
 
 export interface ScratchApiOptions {
   /** kube-apiserver. */

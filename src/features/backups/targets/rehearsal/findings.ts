@@ -1,8 +1,9 @@
 // Turns a restored snapshot's contents into findings and amounts for the verdict. No side effects.
 
+import type { Comparison } from "../../../../core/backup/restore-options.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
-import type { BackupContents, Comparison } from "../../core/evidence.ts";
+import type { BackupContents } from "../../core/evidence.ts";
 import { type Amount, type BackupFinding, finding } from "../../core/inspection.ts";
 import { compareReleases, DERIVED, minorRelease, type ObjectSurvey } from "./objects.ts";
 import type { StoredCluster } from "./stored.ts";

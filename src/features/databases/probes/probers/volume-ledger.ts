@@ -2,6 +2,7 @@
 // waits for its next line.
 
 import { openKube } from "../../../../clients/kube/client.ts";
+import { VOLUME_LEDGER } from "../../../../core/data/data-ledger.ts";
 import { createError } from "../../../../core/errors.ts";
 import { canaryMeta, canaryNamespace, restrictedPod } from "../../../../core/kube/canaries.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
@@ -20,7 +21,6 @@ import {
   DATA_LEDGER_MOUNT,
   DATA_LEDGER_SYNCED,
   followDataLedger,
-  VOLUME_LEDGER,
 } from "../../core/volume-ledger.ts";
 
 /** Provisioning a volume or pulling an image can take a minute or two. */

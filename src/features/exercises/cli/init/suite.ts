@@ -1,9 +1,9 @@
 // The suite of a first exercise. Fields only the user can fill in stay comments, so no placeholder
 // ends up in a report as evidence.
 import { basename } from "node:path";
+import type { ExerciseBrief } from "../../../../core/exercise-brief.ts";
 import { oneLine } from "../../../../report/html/escape.ts";
 import { type Language, messageText, say, type Text } from "../../../../text/say.ts";
-import type { ExerciseBrief } from "../../core/records/exercise.ts";
 import type { Choice } from "./choose.ts";
 
 export const NOT_CONSIDERED = say`This first exercise also leaves out drills for node loss, partitions and quorum loss. See them with: firedrill list`;

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { duration } from "../../../../core/fields.ts";
 import { defineProbe, type ProbeKind } from "../../../../core/probe.ts";
+import { SITE_LEDGER } from "../../../../core/sites/spec.ts";
 import { say } from "../../../../text/say.ts";
 import { databaseFields, databasePermissions } from "../../../databases/core/database.ts";
 import { sqlLedgerParams } from "../../../databases/probes/kinds/ledgers.ts";
-import { SITE_LEDGER } from "../../core/records.ts";
 
 const { host, service, port, secret } = databaseFields;
 

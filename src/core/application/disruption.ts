@@ -1,0 +1,10 @@
+/** An operation's effect on the pods of workloads. */
+export interface Disruption {
+  readonly type: "restart" | "crash" | "eviction" | "node";
+  /** Workloads and pods are "NAMESPACE/NAME". */
+  readonly workloads?: readonly string[];
+  readonly pods?: readonly string[];
+  readonly nodes?: readonly string[];
+  /** Workloads or pods that the operation could not replace, through their own fault. */
+  readonly stuck?: readonly string[];
+}

@@ -1,0 +1,29 @@
+/** A workload's settings before the fault. It holds no variable, command or other free text. */
+export interface WorkloadTraits {
+  /** "shop/web" */
+  readonly name: string;
+  readonly kind: string;
+  readonly replicas: number;
+  /** The HorizontalPodAutoscaler that sets `replicas`. */
+  readonly autoscaler?: string;
+  readonly hasVolumeClaim?: boolean;
+  /** The labels that select its pods. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly pods: readonly { readonly name: string; readonly node: string }[];
+  /** The container that answers its Service, and the port's name or number. */
+  readonly container: string;
+  readonly port: number | string;
+  readonly hasReadinessProbe: boolean;
+  readonly hasPreStop: boolean;
+  readonly gracePeriodS: number;
+  readonly rolloutStopsAll: boolean;
+  /** The rule that pulls its pods together, or else whether one keeps them apart. */
+  readonly placement: "nodeName" | "nodeSelector" | "podAffinity" | "spread" | "any";
+  readonly budgets: readonly {
+    readonly name: string;
+    /** Such as "minAvailable: 2". */
+    readonly setting: string;
+    /** It allows no eviction even while all pods are ready. */
+    readonly blocks: boolean;
+  }[];
+}
