@@ -5,7 +5,7 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
     "src/measure/{checkers,credit,harms}/*.ts",
     "src/measure/{objectives,requests,rpo,loss,restored-age,ledgers,healing}.ts",
     "src/core/outcome.ts",
-    "src/core/backup/age.ts",
+    "src/features/backups/core/age.ts",
     "src/features/backups/core/{verdict,contents}.ts",
   ],
   guards: [

@@ -1,8 +1,8 @@
 // One verdict for every kind of backup: five questions, each answered yes, no, or could not check.
 // A yes requires a "yes" finding.
 import { z } from "zod";
-import { judgeAge } from "../../../core/backup/age.ts";
 import { say, type Text } from "../../../text/say.ts";
+import { judgeAge } from "./age.ts";
 import { contentShape, judgeContents } from "./contents.ts";
 import {
   type BackupFinding,

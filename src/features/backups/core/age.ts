@@ -1,12 +1,8 @@
 // Answers "Is it recent?" for every kind of backup.
 
-import {
-  type BackupFinding,
-  type BackupInspection,
-  finding,
-} from "../../features/backups/core/inspection.ts";
-import { say, type Text } from "../../text/say.ts";
-import { formatAge } from "./format-age.ts";
+import { formatAge } from "../../../core/backup/format-age.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { type BackupFinding, type BackupInspection, finding } from "./inspection.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
