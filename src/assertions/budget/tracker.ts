@@ -13,6 +13,7 @@ import {
   selectorMatches,
   type Workload,
 } from "../../core/kube/objects.ts";
+import { findController } from "../../core/kube/pod-owner.ts";
 import { isProbingPod } from "../../core/records/customers.ts";
 
 /** Observations of one budget, as plain data. */
@@ -104,7 +105,7 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
     removePod(one, uid);
     if (isProbingPod(pod) || !selectorMatches(one.budget.spec?.selector, pod.metadata.labels))
       return;
-    const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true)?.uid;
+    const owner = findController(pod.metadata)?.uid;
     const healthy = isPodHealthy(pod);
     one.seats.set(uid, { name: objectName(pod), healthy });
     if (healthy) one.healthy += 1;

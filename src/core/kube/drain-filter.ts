@@ -6,6 +6,7 @@ import { isProbingPod } from "../records/customers.ts";
 import { RUN_LABEL } from "./client.ts";
 import { isNodePod } from "./node-pods.ts";
 import { isMirrorPod, type OwnerReference, type Pod } from "./objects.ts";
+import { findController } from "./pod-owner.ts";
 
 /** The drain flags that the user has opted in to. */
 export interface DrainConsent {
@@ -40,7 +41,7 @@ export function drainFilter(pod: Pod, options: DrainFilterOptions): DrainVerdict
     return { action: "skip", why: say`is the pod that Firedrill uses to access the node` };
   // A budget that selects its labels could block the eviction forever.
   if (isProbingPod(pod)) return { action: "skip", why: say`is Firedrill's probing pod` };
-  const owner = controllingOwner(pod);
+  const owner = findController(pod.metadata);
   const finished = pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed";
   if (owner?.kind === "DaemonSet" && !finished) {
     const verdict = judgeDaemonSetPod(pod, owner, options);
@@ -85,7 +86,7 @@ function judgeLoss(pod: Pod, options: DrainConsent): DrainVerdict {
       consent: "deleteEmptyDirData",
     };
   }
-  if (controllingOwner(pod) === undefined && !options.force) {
+  if (findController(pod.metadata) === null && !options.force) {
     return {
       action: "refuse",
       why: say`has no controller that would recreate it`,
@@ -93,9 +94,4 @@ function judgeLoss(pod: Pod, options: DrainConsent): DrainVerdict {
     };
   }
   return EVICT;
-}
-
-/** The controlling owner of an object, if any. */
-export function controllingOwner(pod: Pod): OwnerReference | undefined {
-  return pod.metadata.ownerReferences?.find((owner) => owner.controller === true);
 }

@@ -1,16 +1,58 @@
-import { objectName, type Pod } from "./objects.ts";
+// Whose pod is this? Records store the answer in several spellings, which all derive from
+// `findPodOwner`.
+import { type KubeMeta, type OwnerReference, objectName, type Pod } from "./objects.ts";
+
+type Owner = Pick<OwnerReference, "kind" | "name">;
+
+interface OwnedPod {
+  readonly name: string;
+  readonly labels: Readonly<Record<string, unknown>>;
+  /** Its direct controller. */
+  readonly owner: Owner | null;
+}
+
+/** Labels that link a ReplicaSet's name to its owner, a Deployment or an Argo Rollout. */
+const HASH_LABELS = [
+  ["pod-template-hash", "Deployment"],
+  ["rollouts-pod-template-hash", "Rollout"],
+] as const;
+
+export function findController({ ownerReferences }: KubeMeta): OwnerReference | null {
+  return ownerReferences?.find(({ controller }) => controller === true) ?? null;
+}
+
+/** The workload behind a pod's controller. A bare pod is its own owner. */
+export function findPodOwner({ name, labels, owner }: OwnedPod): Owner {
+  if (owner === null) return { kind: "Pod", name };
+  for (const [label, kind] of owner.kind === "ReplicaSet" ? HASH_LABELS : []) {
+    const hash = labels[label];
+    if (typeof hash === "string" && owner.name.endsWith(`-${hash}`))
+      return { kind, name: owner.name.slice(0, -hash.length - 1) };
+  }
+  // A CronJob suffixes each Job's name with its scheduled minute.
+  const cronJob = owner.kind === "Job" ? /^(.+)-[23]\d{7}$/.exec(owner.name)?.[1] : undefined;
+  return cronJob === undefined ? owner : { kind: "CronJob", name: cronJob };
+}
 
 /**
- * Name of a pod's workload, as "demo/web". A ReplicaSet resolves to its Deployment; a pod without a
- * controller is its own owner.
+ * The owner as plans, journals and kits name it. They name a Rollout by its ReplicaSet and a CronJob
+ * by its Job, and approvals and undos depend on those names.
  */
+export function recordedOwner(pod: OwnedPod): Owner {
+  const workload = findPodOwner(pod);
+  return workload.kind === "Deployment" ? workload : (pod.owner ?? workload);
+}
+
+/** The recorded owner as "shop/web". */
 export function podOwnerName(pod: Pod): string {
-  const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true);
-  if (owner === undefined) return objectName(pod);
-  const hash = pod.metadata.labels?.["pod-template-hash"];
-  const name =
-    hash !== undefined && owner.name.endsWith(`-${hash}`)
-      ? owner.name.slice(0, -hash.length - 1)
-      : owner.name;
-  return `${pod.metadata.namespace ?? ""}/${name}`;
+  const { namespace = "", name, labels } = pod.metadata;
+  const owner = findController(pod.metadata);
+  if (owner === null) return objectName(pod);
+  return `${namespace}/${recordedOwner({ name, labels: labels ?? {}, owner }).name}`;
+}
+
+/** The owner as "shop/deployment/web". */
+export function ownerKey(pod: OwnedPod & { readonly namespace: string }): string {
+  const { kind, name } = findPodOwner(pod);
+  return `${pod.namespace}/${kind.toLowerCase()}/${name}`;
 }

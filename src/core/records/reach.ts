@@ -4,7 +4,7 @@ import { counted, type Message, say } from "../../text/say.ts";
 import { RUN_LABEL } from "../kube/client.ts";
 import { isNodePod } from "../kube/node-pods.ts";
 import { isMirrorPod, isPodHealthy, type Pod } from "../kube/objects.ts";
-import { podOwnerName } from "../kube/pod-owner.ts";
+import { findController, podOwnerName } from "../kube/pod-owner.ts";
 import { isSystemNamespace } from "../kube/workload-status.ts";
 import type { ProbeSpec } from "../probe.ts";
 
@@ -52,7 +52,7 @@ export function watchingProbes(probes: readonly ProbeSpec[]): readonly ProbeSpec
 }
 
 export function ownerKind({ metadata }: Pod): string | undefined {
-  return metadata.ownerReferences?.find(({ controller }) => controller === true)?.kind;
+  return findController(metadata)?.kind;
 }
 
 /** Ready, and neither a static pod nor one of Firedrill's own. */

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
-import { controllingOwner } from "../../core/kube/drain-filter.ts";
 import { isMirrorPod, objectName, type Pod } from "../../core/kube/objects.ts";
+import { findController } from "../../core/kube/pod-owner.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { isProbingPod } from "../../core/records/customers.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -148,7 +148,7 @@ function refuseMirrors(pods: readonly Pod[]): void {
 }
 
 function refuseUnmanaged(pods: readonly Pod[]): void {
-  const unmanaged = pods.filter((pod) => controllingOwner(pod) === undefined).map(objectName);
+  const unmanaged = pods.filter((pod) => findController(pod.metadata) === null).map(objectName);
   if (unmanaged.length === 0) return;
   throw createError(
     "GUARD_REFUSED",

@@ -3,7 +3,6 @@
 import { isOlderMinor } from "../../core/versions.ts";
 import { say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { indexBySelector } from "../readiness/workloads.ts";
 import { type Autoscaler, listAutoscalers } from "./autoscalers.ts";
 import {
   type Budget,
@@ -17,6 +16,7 @@ import {
   type SourceNode,
   type SourcePod,
 } from "./cluster.ts";
+import { indexBySelector } from "./index-by-selector.ts";
 import { indexVolumes, type Volumes } from "./index-volumes.ts";
 import { indexWebhooks, listWebhooks, type ServedWebhook } from "./index-webhooks.ts";
 import { resize } from "./sizes.ts";

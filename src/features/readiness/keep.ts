@@ -3,11 +3,11 @@
 import { type Durability, durabilityFromCommand } from "../../core/etcd/durability.ts";
 import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
 import type { Node } from "../../core/kube/objects.ts";
+import { findController } from "../../core/kube/pod-owner.ts";
 import { toBackend } from "../../core/kube/service-purpose.ts";
 import { toPlacedPod } from "../../core/target/placement.ts";
 import type { AggregatedApi, PodSummary, Webhook, WorkloadSummary } from "./seen.ts";
 import { requireShape, type Shape, type Shaped } from "./shapes.ts";
-import { findController } from "./workloads.ts";
 
 function getStrings(value: unknown, ...keys: readonly string[]): readonly string[] {
   const found = getPath(value, ...keys);

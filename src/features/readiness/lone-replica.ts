@@ -1,10 +1,10 @@
 // What becomes of a workload's only pod when its node fails, and how to get a second one safely.
 import type { Service } from "../../core/kube/objects.ts";
+import { findController } from "../../core/kube/pod-owner.ts";
 import { tolerates } from "../../core/target/obstacles.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { PodSummary, WorkloadSummary } from "./seen.ts";
-import { findController } from "./workloads.ts";
 
 export interface LoneReplica {
   readonly pod: PodSummary;

@@ -1,8 +1,9 @@
 // Budgets that deliberately allow no eviction. Their operator sees the cordon, moves the work away,
 // then releases the pod.
 import type { PodDisruptionBudget } from "../../core/kube/objects.ts";
+import { findController, ownerKey } from "../../core/kube/pod-owner.ts";
 import type { PodSummary } from "./seen.ts";
-import { findController, isServing, ownerKey } from "./workloads.ts";
+import { isServing } from "./workloads.ts";
 
 /**
  * Pods of these owners move without a standby: Longhorn's storage engines, and KubeVirt's machines

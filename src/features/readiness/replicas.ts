@@ -1,8 +1,10 @@
 // Groups pods into replicas by their owner. Operators either own pods directly or create one
 // workload per instance.
+
+import { findController, ownerKey } from "../../core/kube/pod-owner.ts";
 import { groupBy } from "../../util/group-by.ts";
 import type { PodSummary, WorkloadSummary } from "./seen.ts";
-import { findController, isPlaceholder, ownerKey, staysOnNode, workloadKey } from "./workloads.ts";
+import { isPlaceholder, staysOnNode, workloadKey } from "./workloads.ts";
 
 export interface Replicas {
   /** "shop/deployment/cart", "shop/cluster/db". */

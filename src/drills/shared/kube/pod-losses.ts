@@ -1,5 +1,5 @@
-import { controllingOwner } from "../../../core/kube/drain-filter.ts";
 import { isMirrorPod, objectName, type Pod } from "../../../core/kube/objects.ts";
+import { findController } from "../../../core/kube/pod-owner.ts";
 
 const MAX_NAMED = 10;
 
@@ -16,8 +16,8 @@ export function podLosses(pods: readonly Pod[]): readonly string[] {
 function describeLosses(pod: Pod): readonly string[] {
   if (isMirrorPod(pod) || pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed")
     return [];
-  const owner = controllingOwner(pod);
-  if (owner === undefined) return ["has no controller and is deleted for good"];
+  const owner = findController(pod.metadata);
+  if (owner === null) return ["has no controller and is deleted for good"];
   return owner.kind === "Job"
     ? [`belongs to Job "${owner.name}", which fails for good if its backoffLimit allows no retry`]
     : [];

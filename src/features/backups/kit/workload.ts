@@ -2,7 +2,9 @@
 // controllers count as well as pods.
 import { type AnyObject, getObjects, getPath, getString } from "../../../core/kube/api-signs.ts";
 import { findCondition } from "../../../core/kube/objects.ts";
+import { recordedOwner } from "../../../core/kube/pod-owner.ts";
 import { podReferences } from "../../../core/kube/pod-references.ts";
+import { isObject } from "../../../util/json.ts";
 
 export interface Workload {
   /** "Deployment shop/web". */
@@ -133,11 +135,13 @@ export function findNetworkPlugin(original: {
 export function workloadName(pod: AnyObject): string {
   const owner = findController(pod);
   if (owner === undefined) return `Pod ${qualifiedName(pod["metadata"])}`;
-  const name = `${getString(pod, "metadata", "namespace")}/${getString(owner, "name")}`;
-  const suffix = `-${getString(pod, "metadata", "labels", "pod-template-hash")}`;
-  return name.endsWith(suffix)
-    ? `Deployment ${name.slice(0, -suffix.length)}`
-    : `${getString(owner, "kind")} ${name}`;
+  const labels = getPath(pod, "metadata", "labels");
+  const { kind, name } = recordedOwner({
+    name: getString(pod, "metadata", "name"),
+    labels: isObject(labels) ? labels : {},
+    owner: { kind: getString(owner, "kind"), name: getString(owner, "name") },
+  });
+  return `${kind} ${getString(pod, "metadata", "namespace")}/${name}`;
 }
 
 export function findController(object: AnyObject): AnyObject | undefined {

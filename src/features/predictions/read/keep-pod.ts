@@ -8,12 +8,12 @@ import {
   type OwnerReference,
   type Pod,
 } from "../../../core/kube/objects.ts";
+import { findController, ownerKey } from "../../../core/kube/pod-owner.ts";
 import { flagValue } from "../../../system/flag-of.ts";
 import { say } from "../../../text/say.ts";
 import { isObject } from "../../../util/json.ts";
 import { urlHost } from "../../../util/net/address.ts";
 import { parseQuantity } from "../../../util/parse-quantity.ts";
-import { findController, ownerKey } from "../../readiness/workloads.ts";
 import {
   type Controller,
   type Doubt,

@@ -1,9 +1,11 @@
 import { objectName } from "../../../core/kube/objects.ts";
+import { ownerKey } from "../../../core/kube/pod-owner.ts";
 import { say } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
+import { indexBySelector } from "../../predictions/index-by-selector.ts";
 import { budgetManager, isMovedByOperator } from "../managed-budgets.ts";
 import { defineRule, type RuleFinding } from "../rule.ts";
-import { indexBySelector, ownerKey, staysOnNode } from "../workloads.ts";
+import { staysOnNode } from "../workloads.ts";
 
 export const disruptionBudgets = defineRule({
   id: "disruption-budgets",

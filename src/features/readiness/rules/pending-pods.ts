@@ -1,8 +1,9 @@
+import { ownerKey } from "../../../core/kube/pod-owner.ts";
 import { counted, say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { defineRule } from "../rule.ts";
-import { isPlaceholder, ownerKey } from "../workloads.ts";
+import { isPlaceholder } from "../workloads.ts";
 
 const MINUTE_MS = 60_000;
 /** An autoscaler needs a few minutes to add a node. */

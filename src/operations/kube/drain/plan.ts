@@ -3,17 +3,14 @@
 import { retryingCall } from "../../../clients/kube/retry.ts";
 import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
-import {
-  controllingOwner,
-  type DrainConsent,
-  drainFilter,
-} from "../../../core/kube/drain-filter.ts";
+import { type DrainConsent, drainFilter } from "../../../core/kube/drain-filter.ts";
 import {
   type Node,
   objectName,
   type Pod,
   type PodDisruptionBudget,
 } from "../../../core/kube/objects.ts";
+import { findController } from "../../../core/kube/pod-owner.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { type Message, messageText, say } from "../../../text/say.ts";
 
@@ -132,7 +129,7 @@ async function findExistingDaemonSets(
 ): Promise<(namespace: string, name: string) => boolean> {
   const named = new Map<string, { readonly namespace: string; readonly name: string }>();
   for (const pod of pods) {
-    const owner = controllingOwner(pod);
+    const owner = findController(pod.metadata);
     const namespace = pod.metadata.namespace ?? "";
     if (owner?.kind === "DaemonSet")
       named.set(`${namespace}/${owner.name}`, { namespace, name: owner.name });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { LabelSelector } from "../../core/kube/objects.ts";
-import { indexBySelector } from "./workloads.ts";
+import { indexBySelector } from "./index-by-selector.ts";
 
 test("a pod is only tested against selectors that name one of its labels or no label", () => {
   const budget = (name: string, selector: LabelSelector, namespace = "shop") => ({
