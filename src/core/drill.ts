@@ -1,5 +1,4 @@
 import type { z } from "zod";
-import type { EarlierRehearsal } from "../features/backups/core/verdict.ts";
 import type { Message, Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { ErrorCode } from "./errors.ts";
@@ -184,6 +183,11 @@ interface Dose {
   readonly params: (dose: number) => Readonly<Record<string, unknown>>;
   /** Replaces the drill's proof, if that asks for more than a low dose shows. */
   readonly prove?: (evidence: readonly Json[]) => Proof;
+}
+
+/** The feature that judges backups adds its verdict. */
+export interface EarlierRehearsal {
+  readonly run: string;
 }
 
 /** The series of backups that a step rehearses, and its last rehearsal that passed. */

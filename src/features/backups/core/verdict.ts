@@ -1,6 +1,7 @@
 // One verdict for every kind of backup: five questions, each answered yes, no, or could not check.
 // A yes requires a "yes" finding.
 import { z } from "zod";
+import { type EarlierRehearsal } from "../../../core/drill.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { judgeAge } from "./age.ts";
 import { contentShape, judgeContents } from "./contents.ts";
@@ -40,11 +41,6 @@ const shape = inspectionShape
     rebuild: rebuildShape.optional(),
   });
 export type BackupVerdict = z.output<typeof shape>;
-
-export interface EarlierRehearsal {
-  readonly run: string;
-  readonly verdict: BackupVerdict;
-}
 
 export interface BackupDemands {
   readonly subject: string;
@@ -140,6 +136,9 @@ declare module "../../../core/records/event.ts" {
 }
 
 declare module "../../../core/drill.ts" {
+  interface EarlierRehearsal {
+    readonly verdict: BackupVerdict;
+  }
   interface Proof {
     /** For a rehearsal, the verdict that determines `proved` and `failed`. */
     readonly backup?: BackupVerdict;

@@ -3,7 +3,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import type { BackupHistory } from "../../../core/drill.ts";
+import type { BackupHistory, EarlierRehearsal } from "../../../core/drill.ts";
 import { errorText } from "../../../core/errors.ts";
 import { recordField } from "../../../core/records/recorded.ts";
 import type { Target } from "../../../core/target/target.ts";
@@ -13,7 +13,7 @@ import { say } from "../../../text/say.ts";
 import { ifMissing } from "../../../util/attempt.ts";
 import { type Json, parseJson } from "../../../util/json.ts";
 import { readInspection } from "../core/inspection.ts";
-import { type BackupVerdict, type EarlierRehearsal, readVerdict } from "../core/verdict.ts";
+import { type BackupVerdict, readVerdict } from "../core/verdict.ts";
 
 interface Context {
   readonly journal: Pick<Journal, "append">;
