@@ -2,7 +2,6 @@
 // output of a user's program.
 import { join } from "node:path";
 import { errorSummary, FiredrillError } from "../../../core/errors.ts";
-import { weakestIsolation } from "../../../system/sandbox/isolation.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, monoMs, wallNow } from "../../../util/clock.ts";
 import {
@@ -13,6 +12,7 @@ import {
 } from "../core/data/database-check.ts";
 import { type BackupFinding, type BackupInspection, finding } from "../core/inspection.ts";
 import { type RestoreSummary, summarizeRestore } from "../core/restored.ts";
+import { weakestIsolation } from "../core/weakest-isolation.ts";
 import { findDumpGaps } from "./dump-gaps.ts";
 import { compareWithLive, readLiveServer } from "./live-original.ts";
 import { type BackupOrigin, type Load, type LoadContext, SESSION_ENV } from "./load.ts";

@@ -16,12 +16,12 @@ import {
 } from "../../../../operations/etcd/snapshot/verify.ts";
 import type { RehearsalPrograms } from "../../../../operations/offline/rehearsal-programs.ts";
 import { type EtcdTools } from "../../../../system/assets/etcd-probe.ts";
-import { weakestIsolation } from "../../../../system/sandbox/isolation.ts";
 import { counted, messageText, say } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { monoMs, wallNow } from "../../../../util/clock.ts";
 import type { BackupEvidence } from "../../core/evidence.ts";
 import { type BackupFinding, type BackupInspection, finding } from "../../core/inspection.ts";
+import { weakestIsolation } from "../../core/weakest-isolation.ts";
 import { judgeNamedFiles } from "../../kit/judge-kit.ts";
 import { emptyOriginal, recordSetup } from "../../kit/original.ts";
 import { findEncryptionConfig, openKit } from "../../kit-folder.ts";

@@ -17,7 +17,6 @@ import { snapshotTool } from "../../../../system/assets/etcd.ts";
 import { printArgv } from "../../../../system/exec.ts";
 import { requireConfinement } from "../../../../system/sandbox/sandbox.ts";
 import { openScratchFolder } from "../../../../system/scratch-folder.ts";
-import { unpackedBytes } from "../../../../system/unpacked-bytes.ts";
 import { say } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { bucketPlace } from "../../../../util/files/bucket-address.ts";
@@ -30,6 +29,7 @@ import { findClaim } from "../../volume.ts";
 import { removeReader } from "../../volume-pod.ts";
 import { type RehearsalContext, type RehearseOp, readerNote, rehearseBackup } from "./backup.ts";
 import { chooseEtcd } from "./choose-etcd.ts";
+import { unpackedBytes } from "./unpacked-bytes.ts";
 
 type Context = Omit<RehearsalContext, "tools"> & Pick<OfflineContext, "tools">;
 

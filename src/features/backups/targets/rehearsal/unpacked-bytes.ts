@@ -1,5 +1,5 @@
 import { open } from "node:fs/promises";
-import type { Packing } from "../core/operations/snapshots.ts";
+import type { Packing } from "../../../../core/operations/snapshots.ts";
 
 /**
  * Assumed compression ratio if a file does not record its unpacked size. Kubernetes databases

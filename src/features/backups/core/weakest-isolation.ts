@@ -1,4 +1,4 @@
-import type { Isolation } from "../../core/backup/isolation.ts";
+import type { Isolation } from "../../../core/backup/isolation.ts";
 
 const WEAKEST_FIRST: readonly Isolation["by"][] = ["inspected", "user", "cluster", "sandbox"];
 
