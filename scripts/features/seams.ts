@@ -21,6 +21,8 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   // The runner.
 
   // Verdicts, reports and evidence.
+  "event-readers": ["EventReader", "measure/judges/event-reader.ts"],
+  judges: ["RunJudge", "measure/judges/run-judge.ts"],
   sections: ["SectionSource", "report/run/section-source.ts"],
   "test-cases": ["TestCaseSource", "report/run/test-case.ts"],
   timeline: ["TimelineSource", "report/run/timeline-source.ts"],

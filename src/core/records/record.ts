@@ -257,7 +257,9 @@ export interface ObjectiveResult<Words = string> {
  * `Words` is `Text` when computed from the journal, and `string` once rendered in a language.
  * Features add optional fields by declaration merging.
  */
-export interface RunRecord<Words = string> {
+export interface RunRecord<Words = string> extends CoreRecord<Words> {}
+
+export interface CoreRecord<Words> {
   readonly schema: "firedrill.dev/run/v1";
   readonly run: RunStarted;
   readonly startedAt: string;

@@ -3,10 +3,8 @@
 import { errorText } from "../../core/errors.ts";
 import type { SettledHarm } from "../../core/harm.ts";
 import type { Verdict } from "../../core/outcome.ts";
+import type { CheckedEffect } from "../../core/records/event.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
-import type { WorkloadResult } from "../../features/applications/core/records.ts";
-import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
-import type { SiteFindings } from "../../features/sites/measure/words.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { splitAdvice } from "../../text/sentences.ts";
@@ -18,9 +16,8 @@ export interface Checked {
   readonly collected: Collected;
   readonly objectives: readonly ObjectiveResult<Text>[];
   readonly harms: readonly SettledHarm<Text>[];
-  readonly runbooks: readonly RunbookResult<Text>[];
-  readonly workloads: readonly WorkloadResult<Text>[];
-  readonly sites: SiteFindings;
+  /** A feature's words for an effect that failed or is unproved; null for the usual ones. */
+  readonly explainEffect: (effect: CheckedEffect) => Text | null;
   readonly finished: boolean;
   /** First integrity error in a journal that should be complete, or null. */
   readonly problem: Text | null;
@@ -33,12 +30,19 @@ export interface CheckResult {
   readonly checker?: string;
   /** The fields of its finding that don't follow from `text`. */
   readonly finding?: Partial<Draft>;
+  /** Another finding reports it, with figures. */
+  readonly isItemized?: boolean;
 }
 
-export type Checker = (run: Checked) => readonly CheckResult[];
+/** By name. */
+export type Checkers = Readonly<Record<string, (run: Checked) => readonly CheckResult[]>>;
 
 export function results(verdict: Verdict, texts: readonly Text[]): readonly CheckResult[] {
   return texts.map((text) => ({ verdict, text }));
+}
+
+export function failedResults(subject: Text, texts: readonly Text[]): readonly CheckResult[] {
+  return texts.map((text) => ({ verdict: "missed", text, finding: { subject } }));
 }
 
 /** For a text whose last sentence says how to get a verdict. */
@@ -47,10 +51,7 @@ export function doubtWithAdvice(text: Text): CheckResult {
 }
 
 /** A checker that throws could not look, which is neither a pass nor a failure. */
-export function runCheckers(
-  checkers: Readonly<Record<string, Checker>>,
-  run: Checked,
-): readonly CheckResult[] {
+export function runCheckers(checkers: Checkers, run: Checked): readonly CheckResult[] {
   return Object.entries(checkers).flatMap(([name, check]) => {
     try {
       return check(run).map((result) => ({ ...result, checker: name }));

@@ -2,8 +2,6 @@
 
 import type { AssertionChecked } from "../../core/records/event.ts";
 import { checkTitle, recordedProblem, recordedText } from "../../core/records/recorded.ts";
-import { backupHeadline } from "../../features/backups/core/headline.ts";
-import { blockingAnswers } from "../../features/backups/core/verdict.ts";
 import { sentence, storedEnglish } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { splitAdvice } from "../../text/sentences.ts";
@@ -14,16 +12,12 @@ import { injectionTime, resolveStepName } from "../fold/steps.ts";
 import { quotedList } from "../fold/words.ts";
 import { type Checked, type CheckResult, doubtWithAdvice, results } from "./checker.ts";
 
-export function checkProcedures({ collected }: Checked): readonly CheckResult[] {
+export function checkProcedures({ collected, explainEffect }: Checked): readonly CheckResult[] {
   return collected.steps.flatMap((step): readonly CheckResult[] => {
     if (step.effect?.failed !== true) return [];
-    const { backup, because, message } = step.effect;
-    if (
-      backup !== undefined &&
-      (backup.rebuild !== undefined ||
-        blockingAnswers(backup).some(({ answer }) => answer === "no"))
-    )
-      return results("missed", [backupHeadline(backup)]);
+    const explained = explainEffect(step.effect);
+    if (explained !== null) return results("missed", [explained]);
+    const { because, message } = step.effect;
     const subject = storedEnglish(resolveStepName(step, collected));
     const text = sentence(
       say`"${subject}" could not be completed: ${recordedText(because, message)}`,
@@ -51,7 +45,7 @@ function adviseOnStep(because: string): Text {
   return say`Read the logs of the components that this step involved, and its commands' output in the report.`;
 }
 
-export function checkEffects({ collected }: Checked): readonly CheckResult[] {
+export function checkEffects({ collected, explainEffect }: Checked): readonly CheckResult[] {
   const found: CheckResult[] = [];
   const faults = collected.steps.filter((step) => injectionTime(step) !== null);
   for (const step of faults) {
@@ -63,8 +57,9 @@ export function checkEffects({ collected }: Checked): readonly CheckResult[] {
       found.push({ ...doubtWithAdvice(splitAdvice(text).what), text });
     }
     if (step.effect?.proved === true || step.effect?.failed === true) continue;
-    if (step.effect?.backup !== undefined) {
-      found.push({ verdict: "inconclusive", text: backupHeadline(step.effect.backup) });
+    const explained = step.effect && explainEffect(step.effect);
+    if (explained !== null) {
+      found.push({ verdict: "inconclusive", text: explained });
       continue;
     }
     const name = storedEnglish(resolveStepName(step, collected));

@@ -2,18 +2,18 @@
 
 import { type Op, opFacts } from "../../core/operations/index.ts";
 import type { ActPhase } from "../../core/records/event.ts";
-import { findRunbook } from "../../features/runbooks/measure/facts.ts";
 import type { Collected } from "../fold/collect.ts";
 import type { Intervention } from "./interventions.ts";
+import { findRepair } from "./team-repair.ts";
 
 /** All of a run, in time order. */
-export function listInterventions({ steps, runbooks }: Collected): readonly Intervention[] {
+export function listInterventions({ steps, repairs }: Collected): readonly Intervention[] {
   const at = (by: Intervention["by"], atMs: number | null | undefined): Intervention[] =>
     atMs == null ? [] : [{ by, atMs }];
   const byStep = steps.flatMap(({ id, intent, acts, undone, injectedAtMs, recoverStartedAtMs }) => {
     const firstActMs = (phase: ActPhase): number | undefined =>
       acts.find((act) => act.phase === phase && changesTarget(act.op))?.startedAtMs;
-    const runbook = findRunbook(runbooks, id);
+    const runbook = findRepair(repairs, id);
     // After a runbook has repaired the fault, the undo only tidies up.
     const isTidying = runbook?.healthyAtMs != null && runbook.repairFromMs !== null;
     const hasUndo = !isTidying && intent?.undo.some(changesTarget) === true;
@@ -24,7 +24,7 @@ export function listInterventions({ steps, runbooks }: Collected): readonly Inte
       ...at("runbook", intent?.siteEffect?.becomes === undefined ? null : injectedAtMs),
     ];
   });
-  const byRunbook = runbooks.flatMap(({ repairFromMs }) => at("runbook", repairFromMs));
+  const byRunbook = repairs.flatMap(({ repairFromMs }) => at("runbook", repairFromMs));
   return [...byStep, ...byRunbook].toSorted((a, b) => a.atMs - b.atMs);
 }
 

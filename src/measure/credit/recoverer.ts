@@ -7,7 +7,6 @@ import { isCustomerProbe } from "../../core/records/customers.ts";
 import type { Remedy } from "../../core/records/finding.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { hasRule } from "../../core/records/rules.ts";
-import { denyCredit } from "../../features/runbooks/measure/credit.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { holdFor } from "../findings/hold-for.ts";
@@ -85,8 +84,8 @@ export function nameRecoverer(
 }
 
 /** Whether people's answers deny the repair to the runbook that began at this time. */
-function isDenied({ runbooks }: Collected, atMs: number): boolean {
-  return runbooks.some((each) => each.repairFromMs === atMs && denyCredit(each) !== null);
+function isDenied({ repairs }: Collected, atMs: number): boolean {
+  return repairs.some((each) => each.repairFromMs === atMs && each.isDenied);
 }
 
 /** The journal has no field that says why a wait for recovery ended. */

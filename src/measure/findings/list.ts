@@ -1,28 +1,22 @@
 // Turns all that a run found into ranked findings. It changes no verdict.
 
-import type { RunStarted } from "../../core/records/event.ts";
 import { type Finding, rankFindings } from "../../core/records/finding.ts";
 import type { ObjectiveResult, StepResult } from "../../core/records/record.ts";
-import type { WorkloadResult } from "../../features/applications/core/records.ts";
-import { backupDrafts } from "../../features/backups/measure/backup-drafts.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
-import { splitAdvice } from "../../text/sentences.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { busyReasons, type Closing, type Ending } from "../fold/outcome.ts";
-import { joinSentences } from "../fold/words.ts";
 import { heartbeatCaveats } from "../harms/node-leases.ts";
 import { podsReached } from "../pods-reached.ts";
 import { describeDnsLoss } from "../reach.ts";
-import { type Evidence, pickTimelines } from "../recovery.ts";
+import type { Evidence } from "../recovery.ts";
 import { type Draft, mergeDrafts, WEIGHT } from "./draft.ts";
 import { endingDrafts } from "./ending.ts";
 import { harmDrafts } from "./harms.ts";
 import { holdFor } from "./hold-for.ts";
 import { limitDrafts } from "./limits.ts";
-import { limitText } from "./names.ts";
 import { fitNextStep } from "./next-step.ts";
 
 export interface JudgedRun extends Omit<Closing, "finished" | "problem"> {
@@ -34,13 +28,14 @@ export interface JudgedRun extends Omit<Closing, "finished" | "problem"> {
 }
 
 export function listRunFindings(run: JudgedRun): readonly Finding<Text>[] {
-  const { collected, ending, evidence, objectives, workloads } = run;
+  const { collected, ending, evidence, objectives, opinions } = run;
   const judged = (): readonly Draft[] => [
-    ...backupDrafts({ plan: collected.plan, steps: run.steps }),
+    ...opinions.flatMap((opinion) => opinion.listDrafts?.(run.steps) ?? []),
     ...checkerDrafts(ending),
-    ...workloads.map((workload) => workloadDraft(workload, collected.run)),
     ...limitDrafts(
-      objectives.filter((each) => !isToldByWorkloads(each, run)),
+      objectives.filter(
+        (each) => !opinions.some((opinion) => opinion.coversObjective?.(each) === true),
+      ),
       collected,
       evidence,
     ),
@@ -72,78 +67,19 @@ export function listRunFindings(run: JudgedRun): readonly Finding<Text>[] {
   });
 }
 
-/** A limit on an application is its worst workload's result, which has a row of its own. */
-function isToldByWorkloads(
-  { spec, verdict }: ObjectiveResult<Text>,
-  { workloads, collected, evidence }: JudgedRun,
-): boolean {
-  const asking = new Set(collected.workloads.flatMap(({ probes }) => probes));
-  return (
-    verdict !== "inconclusive" &&
-    pickTimelines(evidence, spec.probes).timelines.every(({ series }) =>
-      asking.has(series.probe),
-    ) &&
-    workloads.some((each) => each.verdict === verdict && each.limit === limitText(spec.promise))
-  );
-}
-
-function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarted): Draft {
-  const {
-    name,
-    verdict,
-    measured,
-    limit,
-    because,
-    causes: [likely],
-  } = workload;
-  const draft: Draft = {
-    kind: "workload",
-    event: `workload ${name}`,
-    subject: name,
-    what: because,
-    figure: measured,
-    ...(limit !== undefined && { limit }),
-    verdict,
-    // A workload without a cause of its own may only depend on one that has.
-    weight: WEIGHT.result + Number(likely !== undefined) + (workload.strain ?? 0),
-  };
-  if (likely !== undefined) {
-    const { what: cause, advice } = splitAdvice(likely.text);
-    return {
-      ...draft,
-      cause,
-      advice:
-        likely.patch === ""
-          ? advice
-          : joinSentences(advice, say`The report has each workload's patch.`),
-    };
-  }
-  const chosen = parameters["workloads"];
-  if (verdict !== "inconclusive" || limit !== undefined || typeof chosen !== "string") return draft;
-  return {
-    ...draft,
-    what: splitAdvice(because).what,
-    advice: say`Test ${name} in a run of its own, and leave it out here to get a verdict on the others.`,
-    remedy: { change: "parameter", name: "workloads", value: `${chosen},-${name}` },
-  };
-}
-
 /** Checkers whose results have findings of their own, with figures. */
-const ITEMIZED = new Set(["objectives", "harms", "application", "still down"]);
-
-const CHECKER_SUBJECTS: Readonly<Record<string, Text>> = {
-  sites: say`Sites`,
-  runbooks: say`Runbook`,
-  redundancy: say`Redundancy`,
-};
+const ITEMIZED = new Set(["objectives", "harms", "still down"]);
 
 function checkerDrafts({ checked }: Ending): readonly Draft[] {
   return checked
-    .filter(({ checker = "", finding }) => finding !== undefined || !ITEMIZED.has(checker))
+    .filter(
+      ({ checker = "", finding, isItemized = ITEMIZED.has(checker) }) =>
+        finding !== undefined || !isItemized,
+    )
     .map(
-      ({ checker = "", verdict, text, finding }): Draft => ({
+      ({ checker, verdict, text, finding }): Draft => ({
         kind: verdict === "inconclusive" ? "doubt" : "step",
-        subject: CHECKER_SUBJECTS[checker] ?? say`Drill`,
+        subject: checker === "redundancy" ? say`Redundancy` : say`Drill`,
         what: text,
         verdict,
         ...(verdict === "missed" && { figure: say`failed` }),
@@ -201,7 +137,7 @@ function podRouteDrafts({ collected, faults }: JudgedRun): readonly Draft[] {
   }));
 }
 
-function goodNews({ ending: { outcome, runbooks, found }, faults }: JudgedRun): readonly Draft[] {
+function goodNews({ ending: { outcome, repairs, found }, faults }: JudgedRun): readonly Draft[] {
   if (outcome !== "passed") return [];
   const news = (what: Text, weight: number): Draft => ({
     kind: "step",
@@ -213,7 +149,7 @@ function goodNews({ ending: { outcome, runbooks, found }, faults }: JudgedRun): 
   const fault = faults.find(({ isFault }) => isFault);
   const repaired = fault && { cause: sentence(say`the repair began after ${faultText(fault)}`) };
   return [
-    ...runbooks.map((what) => ({ ...news(what, WEIGHT.repair), ...repaired })),
+    ...repairs.map((what) => ({ ...news(what, WEIGHT.repair), ...repaired })),
     ...(found === null ? [] : [news(found, WEIGHT.result)]),
   ];
 }

@@ -5,30 +5,25 @@ import { createError } from "../../core/errors.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { AlarmSeen } from "../../core/records/alarm.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "../../core/records/customers.ts";
-import type {
-  Act,
-  EventBody,
-  EventData,
-  EventOf,
-  EventType,
-  ProbeRow,
-  RunEvent,
-  RunStarted,
-  SentinelCheck,
-  StepIntent,
+import {
+  type Act,
+  type EventBody,
+  type EventData,
+  type EventOf,
+  type EventType,
+  isRawMeasurement,
+  type ProbeRow,
+  type RunEvent,
+  type RunStarted,
+  type SentinelCheck,
+  type StepIntent,
 } from "../../core/records/event.ts";
 import type { LeasesChecked } from "../../core/records/node-leases.ts";
 import type { Residue, TargetFacts } from "../../core/target/target.ts";
-import { readVerdict } from "../../features/backups/core/verdict.ts";
-import type { TimedPredictionEvent } from "../../features/predictions/measure/mark-predictions.ts";
-import {
-  collectRunbooks,
-  isRunbookEvent,
-  type RunbookFacts,
-  type TimedRunbookEvent,
-} from "../../features/runbooks/measure/facts.ts";
-import type { SiteEvent } from "../../features/sites/core/records.ts";
+import { featureEventReaders } from "../../features/joined/event-readers.ts";
 import { say } from "../../text/say.ts";
+import type { TeamRepair } from "../credit/team-repair.ts";
+import { mergeFields } from "../judges/merge-fields.ts";
 import type { Sighting } from "../leaders.ts";
 import type { Observed } from "../recovery.ts";
 import { collectSeries, type Series, type SeriesCollector } from "../series.ts";
@@ -73,8 +68,6 @@ export interface Collected {
   /** Excludes optional objectives whose probes were all skipped. */
   readonly objectives: readonly ObjectiveSpec[];
   readonly placed: readonly ProbePlaced[];
-  readonly workloads: readonly EventData<"workload.watched">[];
-  readonly predictionEvents: readonly TimedPredictionEvent[];
   readonly clocks: readonly ProbeClock[];
   readonly skipped: readonly ProbeSkipped[];
   readonly rows: readonly ProbeRow[];
@@ -109,15 +102,16 @@ export interface Collected {
   /** Another process ran an undo. */
   readonly undoneLater: boolean;
   readonly notes: readonly EventData<"note">[];
-  readonly siteEvents: readonly SiteEvent[];
-  readonly runbooks: readonly RunbookFacts[];
+  /** The events after the first, without raw measurements. Features find their own here. */
+  readonly entries: readonly RunEvent[];
+  readonly repairs: readonly TeamRepair[];
   readonly remarks: readonly (EventData<"remark"> & { readonly atMs: number })[];
 }
 
 type Draft<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer Item)[] ? Item[] : T[K] };
 type DraftStep = Draft<StepFacts>;
 type DraftRun = Draft<
-  Omit<Collected, "objectives" | "series" | "seriesWithLate" | "steps" | "runbooks">
+  Omit<Collected, "objectives" | "series" | "seriesWithLate" | "steps" | "repairs">
 >;
 
 /**
@@ -136,7 +130,6 @@ export function collect(events: Iterable<RunEvent>): Collected {
   }
   const draft = startDraft(first.value);
   const steps = new Map<string, DraftStep>();
-  const runbookEvents: TimedRunbookEvent[] = [];
   let samples: SeriesCollector | null = null;
   const late: EventData<"samples">[] = [];
   for (const event of { [Symbol.iterator]: () => iterator }) {
@@ -145,8 +138,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
     if (event.type === "samples" && draft.recoverStarted !== null) late.push(event.data);
     else if (event.type === "samples") samples?.add(event.data.row, event.data.shots);
     if (isStepEvent(event)) noteStep(ensureStep(steps, event.data.step), event);
-    if (isRunbookEvent(event)) runbookEvents.push(event);
-    if (isSiteEvent(event)) draft.siteEvents.push(event);
+    if (!isRawMeasurement(event)) draft.entries.push(event);
     noteRun(draft, event);
   }
   return {
@@ -155,7 +147,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
     ...buildSeries(samples, late),
     // Run-wide work (deleting the sentinel's keys) is journaled under a step that never started.
     steps: [...steps.values()].filter(({ started, intent }) => started !== null || intent !== null),
-    runbooks: collectRunbooks(runbookEvents),
+    repairs: featureEventReaders.flatMap((reader) => reader.listRepairs?.(draft.entries) ?? []),
   };
 }
 
@@ -194,8 +186,6 @@ function startDraft({ data, ts, atMs }: EventOf<"run.started">): DraftRun {
     guards: [],
     assertions: [],
     placed: [],
-    workloads: [],
-    predictionEvents: [],
     clocks: [],
     skipped: [],
     sightings: [],
@@ -207,7 +197,7 @@ function startDraft({ data, ts, atMs }: EventOf<"run.started">): DraftRun {
     pressure: [],
     observed: [],
     notes: [],
-    siteEvents: [],
+    entries: [],
     remarks: [],
   };
 }
@@ -269,9 +259,6 @@ const COLLECTORS: { readonly [T in EventType]?: (draft: DraftRun, event: EventOf
     draft.finished = { ...data, ts, atMs };
   },
   "probe.placed": (draft, { data }) => draft.placed.push(data),
-  "workload.watched": (draft, { data }) => draft.workloads.push(data),
-  "prediction.made": (draft, event) => draft.predictionEvents.push(event),
-  "replicas.counted": (draft, event) => draft.predictionEvents.push(event),
   "probe.clock": (draft, { data }) => draft.clocks.push(data),
   "probe.skipped": (draft, { data }) => draft.skipped.push(data),
   "step.undone": (draft) => {
@@ -285,10 +272,6 @@ const COLLECTORS: { readonly [T in EventType]?: (draft: DraftRun, event: EventOf
 
 function noteRun<T extends EventType>(draft: DraftRun, event: EventOf<T>): void {
   if (Object.hasOwn(COLLECTORS, event.type)) COLLECTORS[event.type]?.(draft, event);
-}
-
-function isSiteEvent(event: RunEvent): event is RunEvent & SiteEvent {
-  return event.type.startsWith("site.");
 }
 
 type StepEvent = RunEvent &
@@ -383,12 +366,12 @@ function noteHold(step: DraftStep, hold: EventData<"step.held">): void {
 }
 
 function readEffect({ data, atMs }: EventOf<"effect.checked">): StepFacts["effect"] {
-  const backup = readVerdict(data.backup);
+  const added = featureEventReaders.map((reader) => reader.readEffect?.(data));
   return {
     proved: data.proved,
     ...rewordedEffect(data.because),
     ...(data.failed === true ? { failed: true } : {}),
-    ...(backup !== null && { backup }),
+    ...mergeFields(added),
     before: data.before,
     after: data.after,
     atMs,

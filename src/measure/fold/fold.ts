@@ -8,12 +8,6 @@ import type { RunEvent } from "../../core/records/event.ts";
 import type { Finding } from "../../core/records/finding.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { hasRule } from "../../core/records/rules.ts";
-import { judgeWorkloads } from "../../features/applications/measure/workloads.ts";
-import { markPredictions } from "../../features/predictions/measure/mark-predictions.ts";
-import { foldRunbooks, voidIfRescued } from "../../features/runbooks/measure/fold.ts";
-import { voidIfFenceDelayed } from "../../features/sites/measure/fence-time.ts";
-import { foldSites } from "../../features/sites/measure/fold.ts";
-import { describeSites } from "../../features/sites/measure/words.ts";
 import { sentence } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { worstVerdict } from "../checkers/checker.ts";
@@ -25,6 +19,9 @@ import { harmCaveats } from "../harms/judge.ts";
 import { listHarms } from "../harms/list.ts";
 import { heartbeatCaveats, listLostHeartbeats, listLostLeaders } from "../harms/node-leases.ts";
 import { settleHarm } from "../harms/settle.ts";
+import { JUDGES } from "../judges/index.ts";
+import { mergeFields } from "../judges/merge-fields.ts";
+import type { ObjectiveJudge, Opinion } from "../judges/run-judge.ts";
 import { apiDetours } from "../layers.ts";
 import { downedMembers, leaderLines } from "../leaders.ts";
 import { dataLedgersByProbe, lostRows } from "../ledgers.ts";
@@ -87,13 +84,17 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
   const shown = withLateSamples(collected, measured);
   const customers = viewCustomers(shown.evidence);
   const news = summarizeCustomers(customers, shown.evidence);
-  const sites = foldSites(collected, measured.evidence);
   const probes = shown.rows.map((row) => ({
     ...summarizeProbe(row),
     ...timeLongestOutage(row, shown.evidence),
   }));
   const steps = foldSteps(collected, measured.evidence);
-  const predictions = markPredictions(collected.predictionEvents, steps);
+  const addedAfter = (key: Opinion["fieldsAfter"]): Partial<RunRecord<Text>> =>
+    mergeFields(
+      findings.opinions
+        .filter(({ fieldsAfter = "customers" }) => fieldsAfter === key)
+        .map((opinion) => opinion.recordFields?.(steps)),
+    );
   return {
     schema: "firedrill.dev/run/v1",
     run: collected.run,
@@ -132,14 +133,14 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     ),
     objectives,
     steps,
-    ...(predictions.length > 0 && { predictions }),
+    ...addedAfter("steps"),
     ...(findings.harms.length > 0 && { harms: findings.harms }),
-    ...(findings.runbooks.length > 0 && { runbooks: findings.runbooks }),
+    ...addedAfter("harms"),
     ...(collected.remarks.length > 0 && { remarks: collected.remarks }),
-    ...(sites && { sites }),
+    ...addedAfter("remarks"),
     probes,
     ...(customers.length === 0 ? {} : { customers }),
-    ...(findings.workloads.length > 0 && { workloads: findings.workloads }),
+    ...addedAfter("customers"),
     leaders: leaderLines(
       collected.sightings,
       downedMembers(collected.steps.flatMap(({ acts }) => acts)),
@@ -156,7 +157,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     aborted: collected.aborted,
     recoveredLater: collected.recoverStarted !== null,
     notes: collected.notes.map(({ undoneByTimer: _undoneByTimer, ...note }) => note),
-    notShown: listLimitations(collected, shown.rows, probes, objectives),
+    notShown: listLimitations(collected, shown.rows, probes, objectives, findings.opinions),
   };
 }
 
@@ -206,10 +207,7 @@ function judgeAll(collected: Collected, measured: MeasuredRun): readonly Objecti
 }
 
 /** Judges an objective by the worst of its faults. */
-function createJudge(
-  collected: Collected,
-  { evidence }: MeasuredRun,
-): (spec: ObjectiveSpec) => ObjectiveResult<Text> | undefined {
+function createJudge(collected: Collected, { evidence }: MeasuredRun): ObjectiveJudge {
   const proofs = collected.steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, startedAtMs, tookMs }) =>
       opFacts(op).snapshot === "verified"
@@ -227,6 +225,11 @@ function createJudge(
     ...restored,
   };
   const dataLedgers = dataLedgersByProbe(collected);
+  const review = (
+    stage: "reviewBeforeCredit" | "reviewAfterCredit",
+    result: ObjectiveResult<Text>,
+  ): ObjectiveResult<Text> =>
+    JUDGES.reduce((last, each) => each[stage]?.(last, collected, evidence) ?? last, result);
   const judgeEach = (specs: readonly ObjectiveSpec[]): readonly ObjectiveResult<Text>[] =>
     specs
       .map(
@@ -240,9 +243,9 @@ function createJudge(
       )
       .map((result) => voidIfLapsed(requireWatchedPods(result, collected, evidence), collected))
       .map((result) => voidIfRelayFailed(result, collected))
-      .map((result) => voidIfRescued(result, collected, evidence))
+      .map((result) => review("reviewBeforeCredit", result))
       .map((result) => nameRecoverer(result, collected, evidence))
-      .map((result) => voidIfFenceDelayed(result, collected, evidence))
+      .map((result) => review("reviewAfterCredit", result))
       .map((result) => voidIfStarved(result, collected, evidence))
       .map((result) => noteShortenedTimer(result, collected));
   return (spec) => {
@@ -284,13 +287,15 @@ function gatherFindings(
     ...(collected.run.unwatched ?? []).map((why) => sentence(say`not watched: ${why}`)),
     ...heartbeatCaveats(collected.leases),
   ];
+  const judgeSpec = createJudge(collected, measured);
+  const opinions = JUDGES.map((each) => each.assess(collected, evidence, judgeSpec));
   return {
     harms,
     lost: lostSinceFault(measured),
     faults: evidence.windows,
-    sites: describeSites(foldSites(collected, evidence), collected),
-    runbooks: foldRunbooks(collected, evidence),
-    workloads: judgeWorkloads(collected, createJudge(collected, measured)),
+    opinions,
+    explainEffect: (effect) =>
+      opinions.flatMap((each) => each.explainEffect?.(effect) ?? [])[0] ?? null,
     customers: summarizeCustomers(viewCustomers(shown), shown).sentences,
     remarks: [
       ...listFindings(collected, "met"),

@@ -9,6 +9,7 @@ import { listNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
+import type { Opinion } from "../judges/run-judge.ts";
 import { overlapMs } from "../spans.ts";
 import { outageThresholdMs } from "../threshold.ts";
 import type { Timeline } from "../timeline.ts";
@@ -24,13 +25,15 @@ export function listLimitations(
   rows: readonly Timeline[],
   probes: readonly ProbeSummary[],
   objectives: readonly ObjectiveResult<Text>[],
+  opinions: readonly Opinion[],
 ): readonly Text[] {
+  const added = opinions.flatMap(({ limitations }) => limitations ?? []);
   return [
     ...(collected.run.copyOnly === true
-      ? rehearsalLimits(collected)
+      ? added
       : [
           ...effectLimits(collected),
-          ...runbookLimits(collected),
+          ...added,
           ...requestLimits(collected),
           ...probeLimits(probes, objectives),
           ...samplingLimits(runnerTimelines(rows), relayGaps(collected).length > 0),
@@ -44,31 +47,6 @@ export function listLimitations(
   ];
 }
 
-function rehearsalLimits({ steps }: Collected): readonly Text[] {
-  const [rebuild] = steps.flatMap(({ effect }) => effect?.backup?.rebuild ?? []);
-  if (rebuild !== undefined)
-    return [
-      ...(rebuild.version === undefined
-        ? [
-            say`The version of Firedrill that made this run compared neither the data of Secrets and ConfigMaps nor the API server's flags, and could pass without any of your own workloads.`,
-          ]
-        : []),
-      say`A workload is considered running if at least one pod is ready. Firedrill sent no requests to workloads, and did not check Jobs or CronJobs.`,
-      say`The restored copy did not include the data in volumes or anything outside the cluster.`,
-      say`A restore onto other machines in a real outage may be faster or slower.`,
-    ];
-  const isIdle = steps.some(({ acts }) =>
-    acts.some(({ op }) => "workloads" in op && op.workloads === "idle"),
-  );
-  return [
-    isIdle
-      ? say`The pods in the restored copy were idle, so this run verifies the data but not that your application can start with it.`
-      : say`Firedrill restored a copy and read from it, but the copy never served real user traffic.`,
-    say`The counts show how much data was restored. They don't show whether each value is correct.`,
-    say`A restore onto other machines in a real outage may be faster or slower.`,
-  ];
-}
-
 function effectLimits(collected: Collected): readonly Text[] {
   return collected.steps
     .filter((step) => injectionTime(step) !== null && step.effect?.proved !== true)
@@ -76,14 +54,6 @@ function effectLimits(collected: Collected): readonly Text[] {
       (step) =>
         say`Firedrill could not confirm that "${storedEnglish(resolveStepName(step, collected))}" took effect, so what happened afterwards may have other causes.`,
     );
-}
-
-function runbookLimits({ runbooks }: Collected): readonly Text[] {
-  return [...new Set(runbooks.map(({ started }) => started.by))].map((by) =>
-    by === "people"
-      ? say`Firedrill can't see what people typed. Answers and names are self-reported, and each step's time ends when a person reports its result.`
-      : say`Firedrill ran only the runbook's commands. The written instructions were not tested, and following them by hand would take longer.`,
-  );
 }
 
 function requestLimits({ placed }: Collected): readonly Text[] {

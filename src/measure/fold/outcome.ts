@@ -4,25 +4,24 @@ import { opFacts } from "../../core/operations/index.ts";
 import type { Outcome, Verdict } from "../../core/outcome.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { recordedText } from "../../core/records/recorded.ts";
-import { rehearsalEvidence } from "../../features/backups/core/evidence.ts";
-import { backupHeadline } from "../../features/backups/core/headline.ts";
-import { restoredEvidence, restoredText } from "../../features/backups/core/restored.ts";
 import { sentence } from "../../text/layout.ts";
 import { distinctTexts } from "../../text/lists.ts";
-import { counted, say, type Text } from "../../text/say.ts";
+import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import {
   type Checked,
+  type Checkers,
   type CheckResult,
   results,
   runCheckers,
   worstVerdict,
 } from "../checkers/checker.ts";
 import { journalDamageReasons } from "../checkers/ending.ts";
-import { CHECKERS, DIRECT_CHECKERS, runbookReasons } from "../checkers/index.ts";
+import { listCheckers, listDirectCheckers } from "../checkers/index.ts";
 import { listChecks } from "../checkers/method.ts";
 import { stillDownReasons } from "../checkers/still-down.ts";
 import { healingReasons } from "../healing.ts";
+import type { Opinion } from "../judges/run-judge.ts";
 import { podsReached } from "../pods-reached.ts";
 import type { FaultWindow } from "../recovery.ts";
 import { likelyCauses } from "./causes.ts";
@@ -49,8 +48,8 @@ export interface Ending {
   readonly problem: Text | null;
   /** Main result that the drill itself measured, for a passed run; null if there is none. */
   readonly found: Text | null;
-  /** Results of the runbooks that belong in the headline. */
-  readonly runbooks: readonly Text[];
+  /** Results of the team's repairs that belong in the headline. */
+  readonly repairs: readonly Text[];
   /** Caveats of a passed run. */
   readonly caveats: readonly Text[];
   /** One sentence per reason, most important first. */
@@ -64,6 +63,8 @@ const OUTCOME = { met: "passed", missed: "failed", inconclusive: "inconclusive" 
 
 /** Journal integrity and the findings needed to decide a run's outcome. */
 export interface Closing extends Omit<Checked, "collected" | "objectives"> {
+  /** What the features' judges have to say. */
+  readonly opinions: readonly Opinion[];
   /** Unsampled time after the first fault, in ms and as a share. */
   readonly lost: { readonly ms: number; readonly share: number };
   /** The fault of each step. */
@@ -86,14 +87,20 @@ export function decide(
   objectives: readonly ObjectiveResult<Text>[],
   closing: Closing,
 ): Ending {
-  const { sites } = closing;
-  const broken = [...sites.broken, ...brokenReasons(collected, closing.faults)];
+  const { opinions } = closing;
+  const broken = [
+    ...opinions.flatMap((each) => each.broken ?? []),
+    ...brokenReasons(collected, closing.faults),
+  ];
   const run = { ...closing, collected, objectives };
+  const check = (checkers: Checkers): readonly CheckResult[] => runCheckers(checkers, run);
   // After a relay has failed, even a runbook's failure may be the relay's.
   const relayed = relayReasons(collected);
   const direct =
-    relayed.length > 0 ? results("inconclusive", relayed) : runCheckers(DIRECT_CHECKERS, run);
-  const checked = relayed.length > 0 ? [] : runCheckers(CHECKERS, run);
+    relayed.length > 0
+      ? results("inconclusive", relayed)
+      : listDirectCheckers(opinions).flatMap(check);
+  const checked = relayed.length > 0 ? [] : listCheckers(opinions).flatMap(check);
   const texts = (wanted: Verdict): readonly Text[] =>
     checked.filter(({ verdict }) => verdict === wanted).map(({ text }) => text);
   const ended = endedByEvent(collected);
@@ -113,7 +120,12 @@ export function decide(
     ...likelyCauses(collected, objectives, closing.faults),
     ...texts("inconclusive"),
   ];
-  const remarks = [...sites.remarks, ...closing.customers, ...closing.caveats, ...closing.remarks];
+  const remarks = [
+    ...opinions.flatMap((each) => each.remarks ?? []),
+    ...closing.customers,
+    ...closing.caveats,
+    ...closing.remarks,
+  ];
   const explain = outcome === "passed" ? explainPass : explainNonPass;
   const explained = explain(run, { findings, remarks, met: texts("met") });
   return {
@@ -141,32 +153,33 @@ export function decide(
 }
 
 type Reasons = Readonly<Record<"findings" | "remarks" | "met", readonly Text[]>>;
-type Explanation = Pick<Ending, "found" | "runbooks" | "caveats" | "reasons">;
+type Explanation = Pick<Ending, "found" | "repairs" | "caveats" | "reasons">;
 
 function explainPass(run: Closing & Checked, { findings, remarks, met }: Reasons): Explanation {
-  const { collected, objectives, faults, sites, caveats } = run;
-  const repaired = sites.switches.length > 0 ? sites.switches : runbookReasons(run, "repaired");
+  const { collected, objectives, faults, opinions, caveats } = run;
+  const repaired = opinions.find(({ repairs = [] }) => repairs.length > 0)?.repairs ?? [];
+  const achieved = opinions.flatMap((each) => each.listAchievements?.() ?? []);
   const reached = [
     ...healingReasons(collected, "met"),
     ...podsReached(collected, faults).map(({ text }) => text),
     ...verifiedSnapshot(collected, faults),
   ];
-  const restored = [...repaired, ...restoredBackups(collected), ...reached];
+  const restored = [...repaired, ...achieved, ...reached];
   const reasons = [...restored, ...findings, ...met];
   if (objectives.length === 0 && restored.length === 0)
     reasons.push(say`No objective was set. Every check passed, and every fault was confirmed.`);
   // Remarks accompany the headline and must never replace it.
   reasons.push(...remarks);
-  return { found: reached[0] ?? null, runbooks: repaired, caveats, reasons };
+  return { found: reached[0] ?? null, repairs: repaired, caveats, reasons };
 }
 
 function explainNonPass(run: Closing & Checked, { findings, remarks, met }: Reasons): Explanation {
   return {
     found: null,
-    runbooks:
+    repairs:
       run.collected.relayFailures.length > 0
         ? []
-        : [...run.sites.failures, ...runbookReasons(run, "failed", "untested", "unfinished")],
+        : run.opinions.flatMap(({ failedRepairs }) => failedRepairs ?? []),
     caveats: [],
     reasons: [...findings, ...remarks, ...busyReasons(run), ...met],
   };
@@ -208,29 +221,6 @@ function verifiedSnapshot(collected: Collected, faults: readonly FaultWindow[]):
       ? snapshot
       : say`${snapshot} ${sentence(say`checked: ${firstClause(check.observed)}`)}{@sentences}`,
   ];
-}
-
-/** The results of backup rehearsals. */
-function restoredBackups({ steps }: Collected): readonly Text[] {
-  return steps.flatMap(({ acts, effect }) =>
-    effect?.backup !== undefined
-      ? [backupHeadline(effect.backup)]
-      : acts.flatMap(({ op, evidence }) => {
-          const copy = restoredEvidence(evidence);
-          if (copy !== null) return [sentence(restoredText(copy))];
-          const found = rehearsalEvidence(op, evidence);
-          if (found === null || found.problem !== null) return [];
-          const { kubernetes } = found;
-          if (kubernetes?.servedInMs == null)
-            return [
-              say`The backup restores: etcd served ${counted(found.keys ?? 0, "key")} after ${formatDuration(found.servedInMs ?? 0)}.`,
-            ];
-          const objects = Object.values(kubernetes.objects).reduce((sum, count) => sum + count, 0);
-          return [
-            say`The backup restores: an API server served ${counted(objects, "object")} after ${formatDuration(kubernetes.servedInMs)}.`,
-          ];
-        }),
-  );
 }
 
 function endedByEvent(collected: Collected): {

@@ -4,19 +4,29 @@ import { isExampleSource } from "../../core/example-source.ts";
 import { recordedLimits } from "../../core/limits.ts";
 import type { Plan } from "../../core/plan.ts";
 import { printFinding } from "../../core/records/finding.ts";
-import type { ObjectiveResult, RunRecord, StepResult } from "../../core/records/record.ts";
+import type {
+  CoreRecord,
+  ObjectiveResult,
+  RunRecord,
+  StepResult,
+} from "../../core/records/record.ts";
 import { checkTitle, type FromMessage, recordedText } from "../../core/records/recorded.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { ENGLISH, type Language, messageText, say, type Text, translate } from "../../text/say.ts";
+import { JUDGES } from "../judges/index.ts";
+import { mergeFields } from "../judges/merge-fields.ts";
 
 /** The record as reports show it; in English it is run.json. */
 export function printRecord(record: RunRecord<Text>, language: Language = ENGLISH): RunRecord {
-  const { customers, runbooks, harms, workloads, findings, ...rest } = record;
+  const { customers, harms, findings, ...rest }: CoreRecord<Text> = record;
   const { aborted, data, facts, journal, plan, run } = record;
   const print = (text: Text): string => messageText(text, language);
   const name = stepNames(record, language);
   const { title, description } = run.playbook;
+  const added = mergeFields(JUDGES.map((judge) => judge.printFields?.(record, print)));
+  // A key keeps its first position, and run.json has these near its end.
+  for (const key of Object.keys(added)) Reflect.deleteProperty(rest, key);
   return {
     ...rest,
     run: {
@@ -49,17 +59,7 @@ export function printRecord(record: RunRecord<Text>, language: Language = ENGLIS
     notes: record.notes.map((note) => printField(note, "text", language)),
     notShown: record.notShown.map(print),
     ...(harms && { harms: harms.map((harm) => ({ ...harm, summary: print(harm.summary) })) }),
-    ...(runbooks && {
-      runbooks: runbooks.map((each) => ({ ...each, because: each.because && print(each.because) })),
-    }),
-    ...(workloads && {
-      workloads: workloads.map((each) => ({
-        ...each,
-        measured: print(each.measured),
-        because: print(each.because),
-        causes: each.causes.map((cause) => ({ ...cause, text: print(cause.text) })),
-      })),
-    }),
+    ...added,
     ...(customers && {
       customers: customers.map((view) => ({
         ...view,

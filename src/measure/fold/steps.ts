@@ -6,11 +6,11 @@ import { type Op, opFacts } from "../../core/operations/index.ts";
 import { measuresCluster } from "../../core/records/event.ts";
 import type { Recovery, StepResult } from "../../core/records/record.ts";
 import { recordedProblem, recordedText } from "../../core/records/recorded.ts";
-import { findRunbook } from "../../features/runbooks/measure/facts.ts";
 import { say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { discardApiFailures, findApiOutages } from "../api-detour.ts";
 import { listInterventions } from "../credit/list-interventions.ts";
+import { findRepair } from "../credit/team-repair.ts";
 import { applicationTimelines, findMeasurer } from "../layers.ts";
 import { boundWindows } from "../objectives.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "../recovery.ts";
@@ -188,7 +188,7 @@ function repairTimes(
   collected: Collected,
 ): Pick<FaultWindow, "heldUntilMs" | "repairsAtMs"> {
   const healedAtMs = step.endedEarly?.expected === true ? step.endedEarly.atMs : null;
-  const runbook = findRunbook(collected.runbooks, step.id);
+  const runbook = findRepair(collected.repairs, step.id);
   const undoAtMs = findUndoStep(step, collected)?.undone?.startedAtMs ?? null;
   // After a runbook has repaired the fault, the undo only tidies up.
   const isTidying = runbook?.healthyAtMs != null && runbook.repairFromMs !== null;
@@ -291,13 +291,13 @@ function startTime(step: StepFacts): number {
 function repairedTime(
   step: StepFacts,
   undone: StepFacts["undone"],
-  { runbooks }: Collected,
+  { repairs }: Collected,
 ): number | null {
   if (step.settledAtMs !== null) return step.settledAtMs;
   if (undone?.verified !== true) return null;
   // A runbook works around a lost site, which stays cut off until the undo.
   if (step.intent?.siteEffect?.cuts !== undefined) return undone.atMs;
-  const runbook = findRunbook(runbooks, step.id);
+  const runbook = findRepair(repairs, step.id);
   const byRunbookAtMs = runbook?.repairFromMs == null ? null : runbook.healthyAtMs;
   return byRunbookAtMs ?? undone.atMs;
 }

@@ -39,7 +39,7 @@ export function verdictSentence(
   const damage = problem === null ? null : say`the journal is damaged or incomplete: ${problem}`;
   const journal = damage === null ? null : sentence(damage);
   if (leftBroken) {
-    const broken = ending.runbooks.reduce(joinSentences, say`Still broken: ${asClause(first)}`);
+    const broken = ending.repairs.reduce(joinSentences, say`Still broken: ${asClause(first)}`);
     return journal === null ? broken : say`${broken} ${journal}{@sentences}`;
   }
   const word = OUTCOME_WORD[outcome];
@@ -56,14 +56,14 @@ export function verdictSentence(
   // The reason for an inconclusive run or an unrelated failure comes before customer impact.
   const isLead =
     outcome === "passed" || (customers.hasFailures && worst !== undefined && isService(worst));
-  const isRunbook = (text: Text): boolean =>
-    ending.runbooks.some((each) => messageText(each) === messageText(text));
+  const isRepair = (text: Text): boolean =>
+    ending.repairs.some((each) => messageText(each) === messageText(text));
   const impact = (isLead ? [...seen, headline, ...more] : [headline, ...more, ...seen]).filter(
-    (text) => !isRunbook(text),
+    (text) => !isRepair(text),
   );
   // A runbook leads if it decided the outcome.
   const [lead = headline, ...rest] = withDownFirst(ending, [
-    ...(isRunbook(first) ? [...ending.runbooks, ...impact] : [...impact, ...ending.runbooks]),
+    ...(isRepair(first) ? [...ending.repairs, ...impact] : [...impact, ...ending.repairs]),
     ...ending.caveats,
   ]);
   const leading = rest.reduce(joinSentences, asClause(lead));

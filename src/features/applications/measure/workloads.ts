@@ -2,28 +2,25 @@
 
 import type { Disruption } from "../../../core/application/disruption.ts";
 import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
-import type { ObjectiveSpec } from "../../../core/objective.ts";
 import { opFacts } from "../../../core/operations/index.ts";
 import { declaredProbe } from "../../../core/records/customers.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
-import { type Checked, type CheckResult, worstVerdict } from "../../../measure/checkers/checker.ts";
+import { type CheckResult, worstVerdict } from "../../../measure/checkers/checker.ts";
 import { limitText } from "../../../measure/findings/names.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
 import { limitStrain } from "../../../measure/fold/limit-usage.ts";
+import type { ObjectiveJudge } from "../../../measure/judges/run-judge.ts";
 import { sentence } from "../../../text/layout.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import type { WorkloadResult, WorkloadWatched } from "../core/records.ts";
 import { listLikelyCauses } from "./causes.ts";
 
-/** Undefined if the objective binds no fault. */
-type Judge = (spec: ObjectiveSpec) => ObjectiveResult<Text> | undefined;
-
 /** Empty unless a probe watches workloads and a fault was injected. */
 export function judgeWorkloads(
   collected: Collected,
-  judge: Judge,
+  judge: ObjectiveJudge,
 ): readonly WorkloadResult<Text>[] {
   const faults = collected.steps.flatMap(({ acts }) =>
     acts.filter(({ phase, ok }) => phase === "break" && ok),
@@ -32,16 +29,20 @@ export function judgeWorkloads(
   const disruptions = faults.flatMap(
     ({ op, evidence }) => opFacts(op).disrupts?.(op, evidence) ?? [],
   );
-  return collected.workloads.flatMap(
+  return listWatched(collected).flatMap(
     (watched) => judgeWorkload(watched, disruptions, collected, judge) ?? [],
   );
+}
+
+export function listWatched({ entries }: Collected): readonly WorkloadWatched[] {
+  return entries.filter((event) => event.type === "workload.watched").map(({ data }) => data);
 }
 
 function judgeWorkload(
   watched: WorkloadWatched,
   disruptions: readonly Disruption[],
   collected: Collected,
-  judge: Judge,
+  judge: ObjectiveJudge,
 ): WorkloadResult<Text> | null {
   const { traits, probes } = watched;
   const { name, kind } = traits;
@@ -142,7 +143,7 @@ function explainUntested(
 }
 
 /** The objectives already report failed requests, so this adds their causes and what is untested. */
-export function checkWorkloads({ workloads }: Checked): readonly CheckResult[] {
+export function checkWorkloads(workloads: readonly WorkloadResult<Text>[]): readonly CheckResult[] {
   const failed = workloads.filter(({ verdict }) => verdict === "missed");
   const explained = failed.filter(({ causes }) => causes.length > 0).map(({ name }) => name);
   return workloads.flatMap(({ name, verdict, because, causes }): readonly CheckResult[] => {

@@ -14,13 +14,13 @@ import type { Amendment } from "../core/records/runbook.ts";
 import type { RunbookResult, StageResult } from "../core/records/runbook-result.ts";
 import { isAmendment, listAnswers } from "./answers.ts";
 import { denyCredit } from "./credit.ts";
-import { findRunbook, type RunbookFacts } from "./facts.ts";
+import { collectRunbooks, findRunbook, type RunbookFacts } from "./facts.ts";
 
 export function foldRunbooks(
   collected: Collected,
   evidence: Evidence,
 ): readonly RunbookResult<Text>[] {
-  return collected.runbooks.map((facts) => {
+  return collectRunbooks(collected.entries).map((facts) => {
     const { started, ended, repairFromMs, healthyAtMs } = facts;
     const faults = foldSteps(collected, evidence).filter(
       ({ id, faultAtMs }) => faultAtMs !== null && started.faults.includes(id),
@@ -136,6 +136,7 @@ export function voidIfRescued(
   const { spec, promise, fault, verdict } = result;
   const window = objectiveWindow(spec, evidence.windows);
   if (verdict !== "met" || window === undefined || spec.promise.kind === "detection") return result;
+  const runbooks = collectRunbooks(collected.entries);
   const isRescued = (runbook: RunbookFacts): boolean => {
     const takeoverMs = takeoverTime(runbook, collected);
     if (!Number.isFinite(takeoverMs)) return false;
@@ -146,11 +147,11 @@ export function voidIfRescued(
     return windows.some((each) => {
       const { recovery, unseen } = findRecovery(kind, each, spec.probes, evidence);
       if (recovery.measured === null)
-        return !unseen && findRunbook(collected.runbooks, each.stepId) === runbook;
+        return !unseen && findRunbook(runbooks, each.stepId) === runbook;
       return !unseen && each.faultAtMs + recovery.measured.valueMs >= takeoverMs;
     });
   };
-  if (!collected.runbooks.some(isRescued)) return result;
+  if (!runbooks.some(isRescued)) return result;
   const why = say`Objective "${spec.id}" was not judged, because Firedrill stepped in for the runbook and undid the fault itself.`;
   // A loss is reported even if the net did the repair.
   if (spec.promise.kind.startsWith("rpo") && (result.measuredValue ?? 0) > 0)

@@ -1,6 +1,7 @@
 // Turns what a run saw of two sites into switches, and into the times with two writers or no
 // standby.
 
+import type { EventBody } from "../../../core/records/event.ts";
 import { SITE_LEDGER } from "../../../core/sites/spec.ts";
 import { tallyRequests } from "../../../measure/availability.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
@@ -22,7 +23,7 @@ import { measureFenceMs } from "./fence-time.ts";
 type SiteData = { readonly [E in SiteEvent as E["type"]]: E["data"] };
 
 export function siteData<T extends keyof SiteData>(
-  events: readonly SiteEvent[],
+  events: readonly EventBody[],
   type: T,
 ): readonly SiteData[T][] {
   return events.filter((event) => event.type === type).map(({ data }) => data as SiteData[T]);
@@ -30,18 +31,17 @@ export function siteData<T extends keyof SiteData>(
 
 /** The spans behind both the report's and the live page's timeline. */
 export function traceSites(
-  { run, siteEvents, steps }: Collected,
+  { run, entries, steps }: Collected,
   endMs: number,
 ): Pick<SitesResult, "names" | "roles" | "answers" | "cuts"> {
-  const roles = [
-    ...groupBy(siteData(siteEvents, "site.seen"), ({ site }) => site).values(),
-  ].flatMap((own) =>
-    own.map(({ site, role, atMs }, index) => ({
-      site,
-      role,
-      fromMs: atMs,
-      toMs: Math.max(atMs, own[index + 1]?.atMs ?? endMs),
-    })),
+  const roles = [...groupBy(siteData(entries, "site.seen"), ({ site }) => site).values()].flatMap(
+    (own) =>
+      own.map(({ site, role, atMs }, index) => ({
+        site,
+        role,
+        fromMs: atMs,
+        toMs: Math.max(atMs, own[index + 1]?.atMs ?? endMs),
+      })),
   );
   const cuts = steps.flatMap(({ intent, injectedAtMs, undone }) =>
     intent?.siteEffect?.cuts === undefined || injectedAtMs === null
@@ -57,7 +57,7 @@ export function traceSites(
   return {
     names: run.sites ?? [],
     roles: roles.toSorted((a, b) => a.fromMs - b.fromMs),
-    answers: siteData(siteEvents, "site.answered"),
+    answers: siteData(entries, "site.answered"),
     cuts,
   };
 }
@@ -101,7 +101,7 @@ export function foldSites(collected: Collected, evidence: Evidence): SitesResult
               ),
           ),
     continues:
-      siteData(collected.siteEvents, "site.continued").find(
+      siteData(collected.entries, "site.continued").find(
         ({ writer }) => writer === switches[0]?.from,
       ) ?? null,
   };
@@ -134,7 +134,7 @@ function findSwitches(
     if (term === undefined) return [];
     const move = { from: old.site, to: term.site, startedAtMs: startOf(term) };
     const untilMs = startOf(terms[index + 2]);
-    const lost = siteData(collected.siteEvents, "site.lost").filter(
+    const lost = siteData(collected.entries, "site.lost").filter(
       ({ site, fromMs }) => site === old.site && fromMs >= old.fromMs - 1 && fromMs < untilMs,
     );
     const total = (key: "lost" | "stranded" | "afterCut"): number =>

@@ -16,14 +16,13 @@ export const ROLE_TEXT: Readonly<Record<SiteRole, Text>> = {
   unreachable: say`not reachable{@database}`,
 };
 
-export type SiteFindings = Readonly<
+type SiteFindings = Readonly<
   Record<"broken" | "failures" | "switches" | "remarks", readonly Text[]>
 >;
 
-export function describeSites(result: SitesResult | null, { siteEvents }: Collected): SiteFindings {
-  if (result === null) return { broken: [], failures: [], switches: [], remarks: [] };
+export function describeSites(result: SitesResult, { entries }: Collected): SiteFindings {
   const { twoWritersMs, switches } = result;
-  const checked = siteData(siteEvents, "site.checked").slice(-1);
+  const checked = siteData(entries, "site.checked").slice(-1);
   const ending = (isSafe: boolean): readonly Text[] =>
     checked
       .filter((each) => each.isSafe === isSafe)
@@ -35,7 +34,7 @@ export function describeSites(result: SitesResult | null, { siteEvents }: Collec
         ? [say`Two writers: both sites acknowledged writes for ${formatDuration(twoWritersMs)}.`]
         : []),
       ...findDropOut(result),
-      ...siteData(siteEvents, "site.needed").map(
+      ...siteData(entries, "site.needed").map(
         ({ site, by }) =>
           say`"${storedEnglish(by)}" needs the API of site "${site}", but that API won't be available if the site is really lost.`,
       ),
@@ -51,9 +50,7 @@ export function describeSites(result: SitesResult | null, { siteEvents }: Collec
           : say`Fencing "${from}" took ${formatDuration(fenceMs)}, and the new writer accepted writes ${formatDuration(writableAfterMs - fenceMs)} later.`,
       ),
       ...ending(true),
-      ...siteData(siteEvents, "site.remark").map(({ text, message }) =>
-        recordedText(text, message),
-      ),
+      ...siteData(entries, "site.remark").map(({ text, message }) => recordedText(text, message)),
       ...switches.flatMap(({ to, traffic }) =>
         traffic
           .filter(({ hasMoved }) => !hasMoved)

@@ -1,0 +1,18 @@
+import type { RunJudge } from "../../../measure/judges/run-judge.ts";
+import { assessWorkloads } from "../measure/assess-workloads.ts";
+
+export const judges: readonly RunJudge[] = [
+  {
+    assess: assessWorkloads,
+    printFields: ({ workloads }, print) => ({
+      ...(workloads && {
+        workloads: workloads.map((each) => ({
+          ...each,
+          measured: print(each.measured),
+          because: print(each.because),
+          causes: each.causes.map((cause) => ({ ...cause, text: print(cause.text) })),
+        })),
+      }),
+    }),
+  },
+];

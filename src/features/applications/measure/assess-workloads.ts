@@ -1,0 +1,87 @@
+import type { RunStarted } from "../../../core/records/event.ts";
+import type { ObjectiveResult } from "../../../core/records/record.ts";
+import { type Draft, WEIGHT } from "../../../measure/findings/draft.ts";
+import { limitText } from "../../../measure/findings/names.ts";
+import type { Collected } from "../../../measure/fold/collect.ts";
+import { joinSentences } from "../../../measure/fold/words.ts";
+import type { ObjectiveJudge, Opinion } from "../../../measure/judges/run-judge.ts";
+import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { splitAdvice } from "../../../text/sentences.ts";
+import type { WorkloadResult } from "../core/records.ts";
+import { checkWorkloads, judgeWorkloads, listWatched } from "./workloads.ts";
+
+export function assessWorkloads(
+  collected: Collected,
+  evidence: Evidence,
+  judgeObjective: ObjectiveJudge,
+): Opinion {
+  const workloads = judgeWorkloads(collected, judgeObjective);
+  return {
+    impactCheckers: {
+      application: () =>
+        checkWorkloads(workloads).map((result) => ({ ...result, isItemized: true })),
+    },
+    listDrafts: () => workloads.map((workload) => workloadDraft(workload, collected.run)),
+    coversObjective: (objective) => isToldByWorkloads(objective, workloads, collected, evidence),
+    recordFields: () => (workloads.length > 0 ? { workloads } : {}),
+  };
+}
+
+/** A limit on an application is its worst workload's result, which has a row of its own. */
+function isToldByWorkloads(
+  { spec, verdict }: ObjectiveResult<Text>,
+  workloads: readonly WorkloadResult<Text>[],
+  collected: Collected,
+  evidence: Evidence,
+): boolean {
+  const asking = new Set(listWatched(collected).flatMap(({ probes }) => probes));
+  return (
+    verdict !== "inconclusive" &&
+    pickTimelines(evidence, spec.probes).timelines.every(({ series }) =>
+      asking.has(series.probe),
+    ) &&
+    workloads.some((each) => each.verdict === verdict && each.limit === limitText(spec.promise))
+  );
+}
+
+function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarted): Draft {
+  const {
+    name,
+    verdict,
+    measured,
+    limit,
+    because,
+    causes: [likely],
+  } = workload;
+  const draft: Draft = {
+    kind: "workload",
+    event: `workload ${name}`,
+    subject: name,
+    what: because,
+    figure: measured,
+    ...(limit !== undefined && { limit }),
+    verdict,
+    // A workload without a cause of its own may only depend on one that has.
+    weight: WEIGHT.result + Number(likely !== undefined) + (workload.strain ?? 0),
+  };
+  if (likely !== undefined) {
+    const { what: cause, advice } = splitAdvice(likely.text);
+    return {
+      ...draft,
+      cause,
+      advice:
+        likely.patch === ""
+          ? advice
+          : joinSentences(advice, say`The report has each workload's patch.`),
+    };
+  }
+  const chosen = parameters["workloads"];
+  if (verdict !== "inconclusive" || limit !== undefined || typeof chosen !== "string") return draft;
+  return {
+    ...draft,
+    what: splitAdvice(because).what,
+    advice: say`Test ${name} in a run of its own, and leave it out here to get a verdict on the others.`,
+    remedy: { change: "parameter", name: "workloads", value: `${chosen},-${name}` },
+  };
+}

@@ -1,0 +1,17 @@
+import type { RunJudge } from "../../../measure/judges/run-judge.ts";
+import { markPredictions } from "../measure/mark-predictions.ts";
+
+export const judges: readonly RunJudge[] = [
+  {
+    assess: ({ entries }) => ({
+      recordFields: (steps) => {
+        const events = entries.filter(
+          (event) => event.type === "prediction.made" || event.type === "replicas.counted",
+        );
+        const predictions = markPredictions(events, steps);
+        return predictions.length > 0 ? { predictions } : {};
+      },
+      fieldsAfter: "steps",
+    }),
+  },
+];
