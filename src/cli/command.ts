@@ -145,15 +145,6 @@ export function usage(help: CommandHelp, message: Message): FiredrillError {
   return createError("USAGE", message, say`run \`firedrill ${help.name} --help\``);
 }
 
-/** For an argument that only a feature understands, in a build without that feature. */
-export function missingFeature(argument: string): FiredrillError {
-  return createError(
-    "USAGE",
-    say`this build of Firedrill doesn't support "${argument}"`,
-    say`install a released version`,
-  );
-}
-
 function unknownOption(help: CommandHelp, rawName: string): FiredrillError {
   const near = didYouMean(
     rawName.replace(/^-+/, ""),

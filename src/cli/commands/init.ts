@@ -1,8 +1,9 @@
 import { basename, join } from "node:path";
 import type { Io } from "../../app/io.ts";
+import { missingFeature } from "../../core/missing-feature.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { say } from "../../text/say.ts";
-import { type CommandHelp, missingFeature, parseOptions, usage } from "../command.ts";
+import { type CommandHelp, parseOptions, usage } from "../command.ts";
 import { copyShippedPlaybook, copyShippedRunbooks } from "../init/copy.ts";
 import { SCHEMA_HEADER } from "../init/schema-header.ts";
 import { type Draft, writeDraft } from "../init/write-draft.ts";

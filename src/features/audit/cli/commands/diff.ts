@@ -4,15 +4,11 @@ import type { Io } from "../../../../app/io.ts";
 import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { runFolder } from "../../../../app/run/run-folder.ts";
 import { reportsOption } from "../../../../cli/bucket/options.ts";
-import {
-  type BucketUser,
-  type CommandHelp,
-  missingFeature,
-  parseOptions,
-} from "../../../../cli/command.ts";
+import { type BucketUser, type CommandHelp, parseOptions } from "../../../../cli/command.ts";
 import { LANG_OPTION, languageFor } from "../../../../cli/lang.ts";
 import { modeOptions, runMode } from "../../../../cli/run-mode.ts";
 import { createError } from "../../../../core/errors.ts";
+import { missingFeature } from "../../../../core/missing-feature.ts";
 import { EXIT } from "../../../../core/outcome.ts";
 import type { RunRecord } from "../../../../core/records/record.ts";
 import { type Language, say } from "../../../../text/say.ts";
