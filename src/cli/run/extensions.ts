@@ -4,7 +4,7 @@ import type { Io } from "../../app/io.ts";
 import { featureRunExtensions } from "../../features/joined/run-extensions.ts";
 import type { Language } from "../../text/say.ts";
 import type { CommandHelp, ParsedOptions } from "../command.ts";
-import type { RunsJudge, Watcher } from "./run-extension.ts";
+import type { CommandWatcher, RunsJudge } from "./run-extension.ts";
 
 export const JUDGE_FLAGS: readonly string[] = featureRunExtensions.flatMap(
   ({ judge }) => judge?.flags ?? [],
@@ -42,7 +42,7 @@ export async function openWatcher(
   io: Io,
   options: ParsedOptions,
   language: Language,
-): Promise<Watcher | null> {
+): Promise<CommandWatcher | null> {
   for (const { watch } of featureRunExtensions) {
     const watcher = await watch?.(io, options, language);
     if (watcher != null) return watcher;

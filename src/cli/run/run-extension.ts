@@ -13,7 +13,11 @@ export interface RunExtension {
   /** Throws USAGE for a flag that has no effect without the plan of a suite. */
   readonly checkFlags?: (options: ParsedOptions) => void;
   /** Starts to watch the runs; null unless a flag asks for it. */
-  readonly watch?: (io: Io, options: ParsedOptions, language: Language) => Promise<Watcher | null>;
+  readonly watch?: (
+    io: Io,
+    options: ParsedOptions,
+    language: Language,
+  ) => Promise<CommandWatcher | null>;
   /** Judges the finished runs as a whole. */
   readonly judge?: {
     /** They don't change the drill, so a run doesn't record them. A suite's plan refuses them. */
@@ -35,7 +39,7 @@ export interface RunEndings {
   readonly playbooks: readonly RunDone[];
 }
 
-export interface Watcher extends AsyncDisposable {
+export interface CommandWatcher extends AsyncDisposable {
   /** Run with this, so that the watcher can also stop the command before and between runs. */
   readonly io: Io;
   /** Sets what the watcher shows when it is disposed. */

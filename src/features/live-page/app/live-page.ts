@@ -2,9 +2,9 @@
 
 import { emit, type Io } from "../../../app/io.ts";
 import type { RunDone } from "../../../app/run/run-many.ts";
+import type { CommandWatcher } from "../../../cli/run/run-extension.ts";
 import { createError, errorText } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import type { Watcher } from "../../../core/planning/supplied-part.ts";
 import { RunAborted } from "../../../runner/abort.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
@@ -19,7 +19,10 @@ import type { Ending, FromWeb, Links, WebSetup } from "../web/protocol.ts";
 /** A frozen viewer must not keep the command from ending. */
 const DELIVER_WITHIN_MS = 5000;
 
-export async function openLivePage(io: Io, options: Omit<WebSetup, "home">): Promise<Watcher> {
+export async function openLivePage(
+  io: Io,
+  options: Omit<WebSetup, "home">,
+): Promise<CommandWatcher> {
   const { language, isBlind } = options;
   const workerData: WebSetup = { ...options, home: io.home };
   const { worker, end } = startThread(programFile("web/worker"), {
