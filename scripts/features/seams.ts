@@ -19,6 +19,11 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   probers: ["ProberKind", "probes/probers/prober.ts"],
 
   // The runner.
+  "runbook-runners": ["RunbookRunner", "runner/steps/runbook-runner.ts"],
+  guards: ["FeatureGuard", "runner/guards/feature-guard.ts"],
+  "aftermath-checks": ["AftermathCheck", "runner/undo/aftermath.ts"],
+  "recovery-hooks": ["RecoveryHooks", "runner/undo/recovery.ts"],
+  "run-observers": ["ObserveRun", "runner/run/observer.ts"],
 
   // Verdicts, reports and evidence.
   "event-readers": ["EventReader", "measure/judges/event-reader.ts"],

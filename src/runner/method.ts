@@ -5,12 +5,13 @@ import type { StepKind, StepOfKind } from "../core/step-kinds.ts";
 import { sleep } from "../util/clock.ts";
 import { seededRandom } from "../util/random.ts";
 import { holdUntilRecovered } from "./hold-until-recovered.ts";
-import { stepIds } from "./plan/plan.ts";
+import { stepIds } from "./plan/step-ids.ts";
 import { recheckCuts } from "./recheck-cuts.ts";
 import { runDrillStep } from "./step.ts";
 import type { DeferredProof, StepContext, Turn } from "./steps/context.ts";
 import { noteFinished, noteStarted } from "./steps/events.ts";
 import { beginKeyPhase, endKeyPhase } from "./steps/key-phase.ts";
+import { requireRunbookRunner } from "./steps/require-runbook-runner.ts";
 import { leftBroken, runUndoStep, undoByName } from "./steps/undo.ts";
 import { runCheckStep, runHoldStep } from "./steps/wait.ts";
 import { repeatPostponedProofs } from "./undo/undo.ts";
@@ -34,7 +35,7 @@ interface StepRunner<Step> {
   readonly run: (method: MethodRun, step: Step, index: number) => Promise<boolean>;
 }
 
-const loadHandOver = () => import("../features/runbooks/runner/runbook-step.ts");
+const loadHandOver = () => requireRunbookRunner().load();
 
 /** How each kind of step runs. `core/step-kinds.ts` declares which faults it ends. */
 const RUNNERS: { readonly [Kind in StepKind]: StepRunner<StepOfKind<Kind>> } = {
@@ -101,7 +102,7 @@ async function runRunbook(
   index: number,
 ): Promise<boolean> {
   const { context, deferred, signal } = method;
-  const { runRunbookStep } = await loadHandOver();
+  const runRunbookStep = await loadHandOver();
   await beginKeyPhase(context, step, signal);
   return await takeTurn(method, step, index, (turn) =>
     runRunbookStep(context, turn, deferred, signal),

@@ -11,13 +11,6 @@ import { STEP_KINDS } from "../core/step-kinds.ts";
 import { relevantFacts, requiredCapabilities } from "../core/target/playbook-needs.ts";
 import { type Residue, type Target, type TargetFacts } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
-import {
-  checkSiteCapabilities,
-  checkSitePermissions,
-  checkSwitch,
-  guardEachCluster,
-  guardEachSite,
-} from "../features/sites/runner/guards.ts";
 import type { Journal } from "../journal/journal.ts";
 import { say, type Text } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
@@ -26,8 +19,15 @@ import { RunAborted } from "./abort.ts";
 import { checkExpectation } from "./check.ts";
 import { checkPrecautions, claimCluster } from "./claim.ts";
 import { checkApproval, usedApproval } from "./guards/approval-guards.ts";
+import { askFeatures } from "./guards/ask-features.ts";
 import { checkCleanTarget } from "./guards/clean-target.ts";
 import { checkCredentials } from "./guards/credential-guards.ts";
+import {
+  checkSiteCapabilities,
+  checkSitePermissions,
+  guardEachCluster,
+  guardEachSite,
+} from "./guards/each-site.ts";
 import type { GuardFinding } from "./guards/finding.ts";
 import { checkFreeze } from "./guards/freeze-guards.ts";
 import {
@@ -41,8 +41,9 @@ import { checkMeasurable } from "./guards/measurable.ts";
 import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
 import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
+import { requireDrill } from "./plan/bind-step.ts";
 import { planDigest } from "./plan/digest.ts";
-import { makeRunPlan, requireDrill } from "./plan/plan.ts";
+import { makeRunPlan } from "./plan/plan.ts";
 import { checkRule, exerciseDigest } from "./plan/rule.ts";
 import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
@@ -176,7 +177,7 @@ export async function prepareRun(
       (part, seen) => checkBlastRadius(playbook, registry, sitePlan(plan, part.site), seen),
       signal,
     )),
-    ...(await checkSwitch(options, signal)),
+    ...(await askFeatures((each) => each.checkMethod?.(options, signal))),
     checkNeeds(plan),
     ...(await guardEachCluster(
       options,

@@ -1,15 +1,17 @@
 // A network plugin can put its own rules above a cut's, which then stay in place and drop nothing.
 // So a cut is tried again before its undo.
+
 import { errorText } from "../core/errors.ts";
 import { retryRead } from "../core/patient-read.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { siteTarget } from "../core/sites/sites.ts";
-import { siteContext } from "../features/sites/runner/steps.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
-import { bindStep, readContext } from "./plan/plan.ts";
+import { bindStep } from "./plan/bind-step.ts";
+import { readContext } from "./plan/read-context.ts";
 import type { StepContext } from "./steps/context.ts";
+import { siteContext } from "./steps/site-context.ts";
 
 /** Short, because the undo waits for it. */
 const RECHECK_MS = 20_000;

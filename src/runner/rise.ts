@@ -1,5 +1,6 @@
 // Raises a fault dose by dose. It stops at the first dose at which an objective is not shown to
 // hold.
+
 import type { HoldProof } from "../core/drill.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { doseText, type Rise } from "../core/rise.ts";
@@ -13,8 +14,8 @@ import { sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { performOps } from "./acts.ts";
 import { holdFault } from "./hold.ts";
-import { EFFECT_WITHIN_MS } from "./plan/plan.ts";
 import { bindDose, timeDose } from "./plan/rise.ts";
+import { EFFECT_WITHIN_MS } from "./plan/step-deadline.ts";
 import { proveEffect } from "./prove-effect.ts";
 import type { InjectedStep } from "./steps/act.ts";
 import type { StepContext } from "./steps/context.ts";

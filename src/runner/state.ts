@@ -15,7 +15,6 @@ import { dirname, join } from "node:path";
 import { createError, type FiredrillError } from "../core/errors.ts";
 import { listClusters } from "../core/sites/sites.ts";
 import type { Target } from "../core/target/target.ts";
-import type { SiteSettings } from "../features/sites/runner/writers.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { isLocked, takeLock } from "../util/files/kernel-lock.ts";
@@ -31,6 +30,11 @@ export interface Holder {
   readonly bootId: string;
 }
 
+/** The clusters of a run on several. Its observer adds what `recover` needs to read them. */
+export interface KeptSites {
+  readonly fingerprints: readonly string[];
+}
+
 /** A run that has begun and not been closed. `recover` and `stop` find runs by this entry. */
 export interface ActiveRun extends Holder {
   readonly journal: string;
@@ -38,7 +42,7 @@ export interface ActiveRun extends Holder {
   /** An exercise holds the cluster between its runs, and has nothing of its own to undo. */
   readonly isExercise?: true;
   readonly isBlind?: boolean | undefined;
-  readonly sites?: SiteSettings & { readonly fingerprints: readonly string[] };
+  readonly sites?: KeptSites;
   readonly target: {
     readonly type: string;
     readonly name: string;

@@ -51,7 +51,6 @@ async function linesWith(recovers: readonly Op[]): Promise<readonly string[]> {
     } as unknown as Journal,
     target,
     home: "/nowhere",
-    reportsDir: "/nowhere",
     runId: "run",
     playbook,
     registry,

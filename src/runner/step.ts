@@ -6,7 +6,7 @@ import type { StepIntent } from "../core/records/event.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { secureUndo } from "./offsite.ts";
-import { stepIds } from "./plan/plan.ts";
+import { stepIds } from "./plan/step-ids.ts";
 import { injectFault } from "./steps/act.ts";
 import type { DeferredProof, StepContext, Turn } from "./steps/context.ts";
 import { noteFinished, noteStarted } from "./steps/events.ts";

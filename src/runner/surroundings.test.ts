@@ -9,8 +9,10 @@ import type { Playbook, Registry } from "../core/playbook.ts";
 import { drills } from "../drills/index.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { checkExpectation } from "./check.ts";
+import { bindStep } from "./plan/bind-step.ts";
 import { planDigest } from "./plan/digest.ts";
-import { bindStep, makePlan, readContext } from "./plan/plan.ts";
+import { makePlan } from "./plan/plan.ts";
+import { readContext } from "./plan/read-context.ts";
 import {
   type PlaybookContext,
   resolveSurroundings,

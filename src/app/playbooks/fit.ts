@@ -1,5 +1,6 @@
 // Which playbooks fit a target, from one read of it. Planning would tell more, but it starts pods
 // and opens trial connections.
+
 import { createError, errorDetails, FiredrillError } from "../../core/errors.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import { requiredCapabilities } from "../../core/target/playbook-needs.ts";
@@ -7,7 +8,7 @@ import { CAPABILITIES, type Target } from "../../core/target/target.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
 import { checkRequires } from "../../runner/guards/guards.ts";
 import { checkTarget } from "../../runner/guards/target-guards.ts";
-import { bindStep } from "../../runner/plan/plan.ts";
+import { bindStep } from "../../runner/plan/bind-step.ts";
 import { readCluster } from "../../runner/recheck.ts";
 import { targetText } from "../../targets/index.ts";
 import { messageText, say } from "../../text/say.ts";

@@ -21,7 +21,8 @@ import {
 } from "../../runner/down/remembered.ts";
 import { findResidue, readCluster } from "../../runner/recheck.ts";
 import { type ActiveRun, isRunnerAlive, listActive, lockHolder } from "../../runner/state.ts";
-import { type Aftermath, assessDeadRun } from "../../runner/undo/dead-run.ts";
+import { Aftermath } from "../../runner/undo/aftermath.ts";
+import { assessDeadRun } from "../../runner/undo/dead-run.ts";
 import { requireType, targetText, targetTypes, withSites } from "../../targets/index.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";

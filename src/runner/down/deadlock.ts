@@ -1,10 +1,11 @@
 // Ends a wait that a deadlocked webhook has made pointless.
+
 import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { say } from "../../text/say.ts";
 import { bestEffort, orUnknown } from "../../util/attempt.ts";
 import { sleep } from "../../util/clock.ts";
-import { requireDrill } from "../plan/plan.ts";
+import { requireDrill } from "../plan/bind-step.ts";
 import type { StepContext } from "../steps/context.ts";
 import { type Down, explainShortages } from "./explain.ts";
 import { type Baseline, readShortages } from "./read.ts";

@@ -17,7 +17,7 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { requireDrill } from "../plan/plan.ts";
+import { requireDrill } from "../plan/bind-step.ts";
 import type { GuardFinding } from "./finding.ts";
 
 /**

@@ -12,7 +12,7 @@ import { isClientProbe } from "../../measure/recovery.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { formatDuration, parseDuration } from "../../util/duration.ts";
 import { stableStringify } from "../../util/json.ts";
-import { requireDrill } from "../plan/plan.ts";
+import { requireDrill } from "../plan/bind-step.ts";
 import type { GuardFinding } from "./finding.ts";
 
 /** Returns only problems. The playbook must already have its final probe intervals. */

@@ -12,8 +12,6 @@ import { recordField } from "../../core/records/recorded.ts";
 import { splitBySite } from "../../core/sites/sites.ts";
 import { onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
-import { siteProbes } from "../../features/sites/runner/probes.ts";
-import type { Referee } from "../../features/sites/runner/referee.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { startProbes } from "../../probes/client.ts";
 import type { ProbeSetup } from "../../probes/protocol.ts";
@@ -49,7 +47,8 @@ export interface MeasuringOptions {
   readonly journal: Journal;
   readonly runId: string;
   readonly shell?: ProbeSetup["shell"];
-  readonly referee?: Referee | undefined;
+  /** Replaces the way that the probes start. */
+  readonly wrapProbes?: ((start: typeof startProbes, live: Live) => typeof startProbes) | undefined;
   /** Called once with the live view, for stop conditions to read. */
   readonly onLive: (live: Live) => void;
   /** Called when samples show a change in the cluster. */
@@ -120,11 +119,8 @@ export async function startMeasuring(
   const writes: SentinelWrite[] = [];
   let turned: { readonly found: SentinelCheck; readonly atMs: number } | null = null;
   let isFenced = false;
-  options.referee?.onLive(live);
   const start = options.adapters?.startProbes ?? startProbes;
-  const run = await (options.referee === undefined
-    ? start
-    : siteProbes(playbook, target, options.referee, start))(
+  const run = await (options.wrapProbes?.(start, live) ?? start)(
     {
       connection: target.connection(),
       expectedVoters,

@@ -13,12 +13,10 @@ import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { atSite, siteTarget } from "../../core/sites/sites.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
-import type { WorkloadWatched } from "../../features/applications/core/records.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { NO_SERVICE, probeImage, serviceParams } from "../../probes/kinds/service.ts";
 import type { ProbeSetup } from "../../probes/protocol.ts";
 import { describeRequest } from "../../probes/request/fields.ts";
-import type { WatchedWorkload } from "../../probes/service/application.ts";
 import { type Destinations, findDestinations } from "../../probes/service/find.ts";
 import { type Placement, placeProbe } from "../../probes/service/place.ts";
 import {
@@ -93,6 +91,7 @@ export async function placeServiceProbes(
     readonly runId: string;
     readonly journal: Journal;
     readonly shell: ProbeSetup["shell"];
+    readonly onPlaced?: (destinations: Destinations, placement: Placement) => void;
   },
   signal: AbortSignal,
 ): Promise<Playbook> {
@@ -104,11 +103,8 @@ export async function placeServiceProbes(
     });
   const silenceMs = SILENCE_MS + Math.max(0, ...plan.steps.map(({ deadlineMs }) => deadlineMs));
   const place = async (probe: ProbeSpec): Promise<readonly ProbeSpec[]> => {
-    const { asked, unasked, objections, watched, places, kube } = await planProbe(
-      atSite(context, probe.site),
-      probe,
-      signal,
-    );
+    const planned = await planProbe(atSite(context, probe.site), probe, signal);
+    const { asked, unasked, objections, watched, places, kube } = planned;
     const connection = siteTarget(target, probe.site).connection().kube;
     if (connection === null) throw noPods();
     const image = probeImage(serviceParams.parse(probe.params));
@@ -143,11 +139,7 @@ export async function placeServiceProbes(
         data: { ...placed, ...(workloads && { workloads }) },
       });
     }
-    for (const workload of watched ?? [])
-      journal.append({
-        type: "workload.watched",
-        data: describeWatched(workload, { working, failing }),
-      });
+    context.onPlaced?.(planned, { working, failing });
     return working.map(({ spec }) => ({ ...spec, site: probe.site }));
   };
   const probes: ProbeSpec[] = [];
@@ -187,25 +179,6 @@ export async function placeServiceProbes(
   return playbook.probes.some(({ type }) => type === SERVICE_PROBE)
     ? { ...playbook, probes, objectives }
     : playbook;
-}
-
-function describeWatched(
-  { traits, subjects, objection, isBystander }: WatchedWorkload,
-  { working, failing }: Placement,
-): WorkloadWatched {
-  const probes = working
-    .filter(({ placed }) => subjects.includes(placed.subject))
-    .map(({ placed }) => placed.probe);
-  const failure = failing.find(({ subject }) => subjects.includes(subject))?.why;
-  const why =
-    (failure && say`${failure}, or name another page with --set paths=${traits.name}=/PAGE`) ??
-    (probes.length === 0 ? objection : null);
-  return {
-    traits,
-    probes,
-    ...(isBystander && { isBystander }),
-    ...(why !== null && recordField("unasked", why)),
-  };
 }
 
 /** Asks again after a lost connection, which says nothing about the cluster's Services. */

@@ -1,13 +1,5 @@
-import {
-  type BoundDrill,
-  type Drill,
-  planVictims,
-  type ReadContext,
-  type StepPlan,
-} from "../../core/drill.ts";
-import { findEndingStep, isHandedOver } from "../../core/ending-step.ts";
-import { createError } from "../../core/errors.ts";
-import { handOverMembers } from "../../core/operations/builders.ts";
+import { planVictims, type StepPlan } from "../../core/drill.ts";
+import { findEndingStep } from "../../core/ending-step.ts";
 import { type Op, opFacts } from "../../core/operations/index.ts";
 import { DIGEST_VERSION, type Plan, type PlannedStep } from "../../core/plan.ts";
 import { describeImpact, type Impact } from "../../core/planning/impact.ts";
@@ -19,166 +11,28 @@ import type { SiteContext } from "../../core/sites/context.ts";
 import { siteTarget, splitBySite } from "../../core/sites/sites.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { readSiteStep, siteContext } from "../../features/sites/runner/steps.ts";
-import { messageText, say } from "../../text/say.ts";
+import { messageText } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
-import { seededRandom } from "../../util/random.ts";
-import { timeForSize } from "../../util/size.ts";
 import { readCluster, retryUntilPicked } from "../recheck.ts";
 import type { RunOptions } from "../run-options.ts";
+import { requireRunbookRunner } from "../steps/require-runbook-runner.ts";
+import { siteContext } from "../steps/site-context.ts";
 import { mayUndoEarly, type StepOps } from "../undo/early-undo.ts";
 import { UNDO_BUDGET_MS } from "../undo/undo.ts";
 import { requireHealable } from "../watch/faults.ts";
+import { adaptPlan, bindStep, requireDrill } from "./bind-step.ts";
 import { planDigest } from "./digest.ts";
 import { asApproved, asV1 } from "./digest-v1.ts";
-import { maxHoldMs, planHold, resolveGoal } from "./goal.ts";
+import { planHold, resolveGoal } from "./goal.ts";
 import { explainUnwatched, listSupplied } from "./list-supplied.ts";
 import { measureImpact } from "./measure-impact.ts";
 import { describeReach, readReach } from "./reach.ts";
-import { bindRise, timeDose } from "./rise.ts";
+import { PLANNING, readContext } from "./read-context.ts";
+import { timeDose } from "./rise.ts";
 import { planSilence } from "./silent-nodes.ts";
 import { slowChecksMs, warnOfSlowChecks } from "./slow-checks.ts";
-
-/**
- * Time per step for everything but waiting, added to the holds after a fault if the step has no
- * deadline of its own.
- */
-const STEP_ALLOWANCE_MS = 60_000;
-
-/** Placeholder run id in plans, so that two plans of the same cluster have the same digest. */
-const PLANNING = "plan";
-
-export interface StepIds {
-  readonly id: string;
-  /** `fd-<run>-<n>`: marks what the step leaves behind. */
-  readonly tag: string;
-}
-
-/** A step's identifiers in one run: `s1`, `s2`, … and its tag. */
-export function stepIds(runId: string, index: number): StepIds {
-  const short = runId.split("-").at(-1) ?? runId;
-  return { id: `s${index + 1}`, tag: `fd-${short.toLowerCase()}-${index + 1}` };
-}
-
-/**
- * Context for a drill's reads. Each step has its own random sequence, so that adding a step doesn't
- * change the others' picks.
- */
-export function readContext(
-  target: Target,
-  runId: string,
-  index: number,
-  seed: number,
-  outputs: ReadonlyMap<string, Json>,
-  signal: AbortSignal,
-): ReadContext {
-  return {
-    target,
-    signal,
-    random: seededRandom(seed + index * 7919),
-    runId,
-    tag: stepIds(runId, index).tag,
-    ahead: runId === PLANNING,
-    output: (step) => outputs.get(step),
-  };
-}
-
-export function requireDrill(registry: Registry, id: string): Drill {
-  const drill = registry.drills.find((candidate) => candidate.id === id);
-  if (drill === undefined)
-    throw createError(
-      "PLAYBOOK_INVALID",
-      say`there is no drill "${id}"`,
-      say`see: firedrill list drills`,
-    );
-  return drill;
-}
-
-export function bindStep(
-  registry: Registry,
-  step: Extract<MethodStep, { kind: "drill" }>,
-): BoundDrill {
-  const drill = requireDrill(registry, step.drill);
-  return step.rise === undefined ? drill.bind(step.with) : bindRise(drill, step, step.rise);
-}
-
-/**
- * A drill's plan as it is carried out, which differs if a runbook is to repair it on real machines.
- */
-export function adaptPlan(
-  plan: StepPlan,
-  { method }: Playbook,
-  index: number,
-  { machines }: Target,
-): StepPlan {
-  if (plan.byRunbook !== undefined)
-    return isHandedOver(method, index)
-      ? { ...plan, breaks: plan.byRunbook.breaks }
-      : { ...plan, byRunbook: undefined };
-  return machines !== null && plan.recovers.length === 0 && isHandedOver(method, index)
-    ? { ...plan, ...handOverMembers(plan) }
-    : plan;
-}
-
-/**
- * Longest a fault may last before the undo timer fires: time for its operations and effect check,
- * the remaining holds and checks, and an allowance per step.
- */
-export function stepDeadline(
-  playbook: Playbook,
-  index: number,
-  drill: Pick<Drill, "effectWithinMs">,
-  planned: Pick<StepPlan, "breaks" | "recovers" | "dataBytes" | "recoverWithinMs" | "byRunbook">,
-): number {
-  const step = playbook.method[index];
-  if (step?.kind === "drill" && step.deadlineMs !== null) return step.deadlineMs;
-  const operationsMs = [
-    ...planned.breaks,
-    ...planned.recovers,
-    ...(planned.byRunbook?.checks ?? []),
-  ].reduce((sum, op) => sum + ("timeoutMs" in op ? op.timeoutMs : 0), 0);
-  const later = playbook.method
-    .slice(index)
-    .reduce((sum, each) => sum + waitingMs(playbook, each) + STEP_ALLOWANCE_MS, 0);
-  // A floor, so that plans whose deadline was long enough keep their digest.
-  const minMs =
-    planned.recoverWithinMs === undefined || step === undefined
-      ? 0
-      : planned.recoverWithinMs + waitingMs(playbook, step);
-  return (
-    timeForData(planned.dataBytes ?? 0) +
-    Math.max(minMs, operationsMs + (drill.effectWithinMs ?? EFFECT_WITHIN_MS) + later)
-  );
-}
-
-/** Data size that the step allowance already covers. */
-const SMALL_BYTES = 256 * 1024 ** 2;
-
-/**
- * Rounded up to a power of two, so that a database that grows a little between plan and run leaves
- * the plan's digest as it was.
- */
-function timeForData(bytes: number): number {
-  return bytes <= SMALL_BYTES ? 0 : timeForSize(2 ** Math.ceil(Math.log2(bytes)));
-}
-
-/** Time that a step may wait on purpose. */
-function waitingMs(playbook: Playbook, step: MethodStep): number {
-  if (step.kind === "drill" && step.rise !== undefined) {
-    const { holdMs, answersMs } = timeDose(playbook, step);
-    return step.rise.doses.length * (EFFECT_WITHIN_MS + holdMs + answersMs);
-  }
-  if (step.kind === "runbook") return step.limitMs;
-  if (step.kind === "check") return step.expect.reduce((sum, { withinMs }) => sum + withinMs, 0);
-  if (step.kind === "drill") return Math.max(step.holdMs, maxHoldMs(playbook, step));
-  return "holdMs" in step ? step.holdMs : 0;
-}
-
-/**
- * Default time for an effect to show, enough for an election, a probe of a paused process or a
- * relay's counters.
- */
-export const EFFECT_WITHIN_MS = 20_000;
+import { stepDeadline } from "./step-deadline.ts";
+import { stepIds } from "./step-ids.ts";
 
 /**
  * Resolves a playbook against the live target: victims, exact operations, their inverse, and what
@@ -223,19 +77,14 @@ export async function makePlan(
         endsAt: findEndingStep(playbook.method, index),
       });
     const handed = drills.filter(({ endsAt }) => endsAt === index);
-    const lost = playbook.method.flatMap((each) =>
-      handed.some(({ name }) => name === each.name) ? (readSiteStep(each, registry) ?? []) : [],
-    );
     const sites = target.sites && {
       contexts: target.sites.contexts,
-      lost: lost.flatMap((each) => (each.cuts ? each.site : [])),
+      lost: listCutSites(playbook, registry, handed),
     };
     const strictest = { ...here, environment: target.environment };
     const runbook =
       step.kind === "runbook" &&
-      (await (
-        await import("../../features/runbooks/runner/plan.ts")
-      ).planRunbook(step, handed, strictest, seen, signal, sites));
+      (await requireRunbookRunner().plan(step, handed, strictest, seen, signal, sites));
     const open = drills.filter(
       ({ endsAt, recovers }) => recovers.length === 0 && (endsAt < 0 || endsAt > index),
     );
@@ -285,6 +134,20 @@ export async function makePlan(
     longestMs: Math.min(playbook.guards.maxDurationMs, maxMethodMs(playbook, steps)) + undoMs,
     needs: (await Promise.all(needs)).flat(),
   };
+}
+
+function listCutSites(
+  { method }: Playbook,
+  registry: Registry,
+  drills: readonly { readonly name: string }[],
+): readonly string[] {
+  return method
+    .filter((step) => drills.some(({ name }) => name === step.name))
+    .flatMap((step) =>
+      step.kind === "drill" && step.site !== undefined && bindStep(registry, step).siteEffect?.cuts
+        ? step.site
+        : [],
+    );
 }
 
 /** Marks the steps whose timer fires as soon as the runner is gone. */
@@ -375,21 +238,7 @@ async function planStep(
   readonly undoMs: number;
   readonly stepOps?: StepPlan;
 }> {
-  const base = {
-    id: stepIds(PLANNING, index).id,
-    name: step.name,
-    kind: step.kind,
-    drill: null,
-    with: null,
-    victims: [],
-    holdMs: 0,
-    deadlineMs: 0,
-    breaks: [],
-    recovers: [],
-    undo: [],
-    undoes: null,
-    blastRadius: "none",
-  } as const;
+  const base = emptyStep(step, index);
   if (step.kind === "undo") return { step: { ...base, undoes: step.of }, ops: [], undoMs: 0 };
   if (step.kind === "runbook")
     return { step: { ...base, blastRadius: "unknown" }, ops: [], undoMs: 0 };
@@ -452,6 +301,24 @@ async function planStep(
     ops: [...planned.breaks, ...planned.recovers, ...planned.undo, ...planned.cleanup],
     undoMs: planned.undoWithinMs ?? UNDO_BUDGET_MS,
     stepOps: planned,
+  };
+}
+
+function emptyStep(step: MethodStep, index: number): PlannedStep {
+  return {
+    id: stepIds(PLANNING, index).id,
+    name: step.name,
+    kind: step.kind,
+    drill: null,
+    with: null,
+    victims: [],
+    holdMs: 0,
+    deadlineMs: 0,
+    breaks: [],
+    recovers: [],
+    undo: [],
+    undoes: null,
+    blastRadius: "none",
   };
 }
 

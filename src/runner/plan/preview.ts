@@ -4,17 +4,16 @@ import type { Plan } from "../../core/plan.ts";
 import { sitePlan } from "../../core/sites/sites.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { previewAlarms } from "../../features/alarms/runner/run-alarms.ts";
+import { wallNow } from "../../util/clock.ts";
+import { checkPrecautions } from "../claim.ts";
+import { askFeatures } from "../guards/ask-features.ts";
+import { checkCredentials } from "../guards/credential-guards.ts";
 import {
   checkSiteCapabilities,
   checkSitePermissions,
-  checkSwitch,
   guardEachCluster,
   guardEachSite,
-} from "../../features/sites/runner/guards.ts";
-import { wallNow } from "../../util/clock.ts";
-import { checkPrecautions } from "../claim.ts";
-import { checkCredentials } from "../guards/credential-guards.ts";
+} from "../guards/each-site.ts";
 import type { GuardFinding } from "../guards/finding.ts";
 import { checkFreeze } from "../guards/freeze-guards.ts";
 import { checkBlastRadius, checkNeeds } from "../guards/guards.ts";
@@ -72,7 +71,7 @@ export async function previewRun(
       (part, seen) => checkBlastRadius(playbook, registry, sitePlan(plan, part.site), seen),
       signal,
     )),
-    ...(await checkSwitch(request, signal)),
+    ...(await askFeatures((each) => each.checkMethod?.(request, signal))),
     checkNeeds(plan),
     ...checkFreeze(target, wallNow(), plan.longestMs ?? 0),
     ...(await checkCredentials(target, wallNow(), plan.longestMs ?? 0)),
@@ -89,7 +88,7 @@ export async function previewRun(
       { playbook: paced, registry, target: withCanaries(target, playbook.canaries, facts), plan },
       signal,
     )),
-    ...(await previewAlarms(playbook, signal)),
+    ...(await askFeatures((each) => each.preview?.(playbook, signal))),
   ];
   return { plan, findings, view };
 }

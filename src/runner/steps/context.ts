@@ -1,7 +1,7 @@
 // What the steps of a run share, and what each step is given.
 
 import type { CheckContext } from "../../core/assertion.ts";
-import type { Proof } from "../../core/drill.ts";
+import { type BackupHistory, type Proof } from "../../core/drill.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
@@ -23,7 +23,6 @@ export interface StepContext extends ActContext {
   readonly target: Target;
   readonly adapters?: Adapters | undefined;
   readonly home: string;
-  readonly reportsDir: string;
   readonly runId: string;
   readonly playbook: Playbook;
   readonly registry: Registry;
@@ -46,6 +45,15 @@ export interface StepContext extends ActContext {
   readonly observer?: StepObserver | undefined;
   /** Answers drills' and runbooks' questions about the two sites, if the run has them. */
   readonly siteObserver?: SiteObserver | undefined;
+  /** Finds the last result for `subject`, which a step's proof compares with. */
+  readonly findHistory?:
+    | ((
+        target: Target,
+        subject: string,
+        evidence: readonly Json[],
+        signal: AbortSignal,
+      ) => Promise<BackupHistory>)
+    | undefined;
   readonly checkContext: (expectation: Expectation) => Omit<CheckContext, "signal">;
   /** Switches probes to full rate and waits until each endpoint has been probed once. */
   readonly askEveryEndpoint?: (signal: AbortSignal) => Promise<void>;

@@ -1,7 +1,7 @@
 // Shows that an injected fault had its effect, and that it lasted.
+
 import type { Proof } from "../../core/drill.ts";
 import { recordField } from "../../core/records/recorded.ts";
-import { backupHistory } from "../../features/backups/runner/backup-history.ts";
 import { say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -9,7 +9,7 @@ import type { Json } from "../../util/json.ts";
 import { performOps } from "../acts.ts";
 import { holdFault } from "../hold.ts";
 import { listServiceLimits } from "../plan/goal.ts";
-import { EFFECT_WITHIN_MS } from "../plan/plan.ts";
+import { EFFECT_WITHIN_MS } from "../plan/step-deadline.ts";
 import { type Effect, proveEffect } from "../prove-effect.ts";
 import { raiseFault } from "../rise.ts";
 import { type InjectedStep, rehearseRecovery, type StepSignals } from "./act.ts";
@@ -70,13 +70,12 @@ async function checkEffect(
   evidence: readonly Json[],
   signal: AbortSignal,
 ): Promise<Proof> {
-  const { journal, reportsDir, runId, offsite } = context;
+  const { journal } = context;
   const { id, target, drill, bound, intent, before, fingerprint } = prepared;
-  const source = { journal, reportsDir, runId, offsite, target };
   const history =
     bound.backupSubject === null
       ? undefined
-      : await backupHistory(source, bound.backupSubject, evidence, signal);
+      : await context.findHistory?.(target, bound.backupSubject, evidence, signal);
   const effect: Effect = {
     fingerprint,
     prove: (seen) => bound.prove(before, seen, intent.state, evidence, history),

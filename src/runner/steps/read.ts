@@ -13,25 +13,21 @@ import type { StepIntent } from "../../core/records/event.ts";
 import { watchingProbes } from "../../core/records/reach.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
-import { siteContext } from "../../features/sites/runner/steps.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { ActContext } from "../acts.ts";
 import { actOn } from "../acts.ts";
+import { adaptPlan, bindStep, requireDrill } from "../plan/bind-step.ts";
 import { resolveGoal } from "../plan/goal.ts";
-import {
-  adaptPlan,
-  bindStep,
-  readContext,
-  requireDrill,
-  stepDeadline,
-  stepIds,
-} from "../plan/plan.ts";
 import { readReach } from "../plan/reach.ts";
+import { readContext } from "../plan/read-context.ts";
 import { slowChecksMs } from "../plan/slow-checks.ts";
+import { stepDeadline } from "../plan/step-deadline.ts";
+import { stepIds } from "../plan/step-ids.ts";
 import { retryUntilPicked } from "../recheck.ts";
 import type { StepContext, Turn } from "./context.ts";
 import { readEvictions } from "./evictions.ts";
+import { siteContext } from "./site-context.ts";
 
 export interface PreparedStep extends Turn<DrillStep> {
   readonly id: string;

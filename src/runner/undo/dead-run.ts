@@ -6,24 +6,19 @@ import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { isSwitchUnfinished, lastFencedSite } from "../../features/sites/runner/progress.ts";
-import type { Writers } from "../../features/sites/runner/writers.ts";
+import { featureAftermathChecks } from "../../features/joined/aftermath-checks.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { firingTime } from "../../measure/fold/fired-timer.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
 import { messageText } from "../../text/say.ts";
 import type { ActiveRun } from "../state.ts";
+import type { Aftermath, SafetyReading } from "./aftermath.ts";
 import { problemMessage, undoProblems, undoTimerId } from "./undo.ts";
 
 export interface TargetState {
   readonly view: ClusterView;
   readonly residue: readonly Residue[];
   readonly timers: readonly UndoTimerState[] | null;
-}
-
-export interface Aftermath {
-  readonly state: "broken" | "undone-by-timer" | "nothing-broken" | "unknown";
-  readonly detail: string;
 }
 
 /** Leftovers that every dead runner has, and that degrade nothing. */
@@ -35,13 +30,13 @@ const HOUSEKEEPING: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * `target` and `writers` are null where they were not checked. An all-clear needs evidence:
+ * `target` and `reading` are null where they were not checked. An all-clear needs evidence:
  * anything else is "unknown".
  */
 export function assessDeadRun(
   run: ActiveRun,
   target: TargetState | null,
-  writers: Writers | null = null,
+  reading: SafetyReading | null = null,
 ): Aftermath {
   const events = run.isExercise === true ? [] : readEvents(run.journal);
   if (events === null) return { state: "unknown", detail: "its journal is missing or damaged" };
@@ -53,7 +48,10 @@ export function assessDeadRun(
   )
     return { state: "unknown", detail: "another version of Firedrill wrote its journal" };
   const faults = assessOpenFaults(run, events, target);
-  const lasting = assessSwitch(events, writers) ?? assessWithoutUndo(events);
+  const [found] = featureAftermathChecks.flatMap(
+    (each) => each.findLasting?.(events, reading) ?? [],
+  );
+  const lasting = found ?? assessWithoutUndo(events);
   if (lasting === null) return faults;
   if (faults.state === "nothing-broken") return lasting;
   if (faults.state === "undone-by-timer")
@@ -61,21 +59,6 @@ export function assessDeadRun(
   return {
     state: faults.state === "broken" ? "broken" : lasting.state,
     detail: `${faults.detail}; ${lasting.detail}`,
-  };
-}
-
-/** A fence outlives its run, so there is no all-clear after one. */
-function assessSwitch(events: readonly RunEvent[], writers: Writers | null): Aftermath | null {
-  const fenced = lastFencedSite(events);
-  const state = writers?.isSafe === false && writers.isUnsure !== true ? "broken" : "unknown";
-  if (fenced === undefined)
-    return writers?.isSafe === false ? { state, detail: messageText(writers.text) } : null;
-  const past = isSwitchUnfinished(events)
-    ? `the switch did not finish after the fence of "${fenced}"`
-    : `the run fenced "${fenced}" and switched sites`;
-  return {
-    state,
-    detail: `${past}. ${writers === null ? "The databases were not checked." : messageText(writers.text)}`,
   };
 }
 
@@ -96,16 +79,10 @@ function assessWithoutUndo(events: readonly RunEvent[]): Aftermath | null {
     )
   )
     return null;
-  const runbook = events.findLast((event) => event.type === "runbook.started")?.data;
-  const isRepaired = events.some(
-    ({ type, data }) =>
-      type === "runbook.ended" && data.step === runbook?.step && data.result === "repaired",
+  const [unfinished] = featureAftermathChecks.flatMap(
+    (each) => each.findUnfinished?.(events) ?? [],
   );
-  if (runbook !== undefined && !isRepaired)
-    return {
-      state: "unknown",
-      detail: `the runbook ${runbook.file} did not finish, and nothing undoes its commands`,
-    };
+  if (unfinished !== undefined) return unfinished;
   const settled = new Set<string>();
   for (const { type, data } of events) {
     if (type === "step.settled") settled.add(data.step);

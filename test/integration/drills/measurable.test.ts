@@ -1,4 +1,5 @@
 // Playbook lookups on a cluster, and the refusals before any fault.
+
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { fitToTarget, SHIPPED_PLAYBOOKS } from "../../../src/app/playbooks/load-playbooks.ts";
@@ -13,9 +14,10 @@ import { SAMPLE } from "../../../src/core/probe.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
 import { workloadReadyProber } from "../../../src/probes/probers/workload-ready.ts";
 import { checkMeasurable } from "../../../src/runner/guards/measurable.ts";
+import { requireDrill } from "../../../src/runner/plan/bind-step.ts";
 import { lookUp } from "../../../src/runner/plan/look-up.ts";
 import { gentlePace } from "../../../src/runner/plan/pace.ts";
-import { readContext, requireDrill } from "../../../src/runner/plan/plan.ts";
+import { readContext } from "../../../src/runner/plan/read-context.ts";
 import { messageText } from "../../../src/text/say.ts";
 import { type FakeKube, fakeKube } from "../../support/fake-kube.ts";
 import { fakeOpener, sampleContext } from "../../support/kube-samples.ts";

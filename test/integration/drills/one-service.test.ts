@@ -1,4 +1,5 @@
 // Drills on a distribution that runs an entire server as one service, as k3s does.
+
 import { expect, test } from "vitest";
 import type { Drill } from "../../../src/core/drill.ts";
 import { type Op, opSubject } from "../../../src/core/operations/index.ts";
@@ -10,7 +11,7 @@ import { etcdMemberCrash } from "../../../src/drills/etcd-member-crash/index.ts"
 import { etcdMemberPause } from "../../../src/drills/etcd-member-pause/index.ts";
 import { etcdSnapshotRestore } from "../../../src/drills/etcd-snapshot-restore/index.ts";
 import { serverLost } from "../../../src/drills/server-lost/index.ts";
-import { stepDeadline } from "../../../src/runner/plan/plan.ts";
+import { stepDeadline } from "../../../src/runner/plan/step-deadline.ts";
 import { contextFor, memoryTarget } from "../../support/memory-target.ts";
 
 type Together = NonNullable<ClusterView["stopsTogether"]>;

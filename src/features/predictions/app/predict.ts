@@ -1,4 +1,5 @@
 // Adds to plans what their faults on nodes are expected to do.
+
 import { join } from "node:path";
 import { emit, type Io } from "../../../app/io.ts";
 import { createTargetHost } from "../../../app/target/open-target.ts";
@@ -6,7 +7,7 @@ import { createError } from "../../../core/errors.ts";
 import type { Plan, PlannedStep } from "../../../core/plan.ts";
 import type { Registry } from "../../../core/playbook.ts";
 import type { Target } from "../../../core/target/target.ts";
-import { requireDrill } from "../../../runner/plan/plan.ts";
+import { requireDrill } from "../../../runner/plan/bind-step.ts";
 import { findOptions } from "../../../system/assets/find-options.ts";
 import { messageJson, say, type Text } from "../../../text/say.ts";
 import { listGaps } from "../assumptions.ts";

@@ -6,7 +6,7 @@ import { retryRead } from "../../../core/patient-read.ts";
 import type { RunbookSpec } from "../../../core/playbook.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { actOn, performOpsWithRetries } from "../../../runner/acts.ts";
-import { stepIds } from "../../../runner/plan/plan.ts";
+import { stepIds } from "../../../runner/plan/step-ids.ts";
 import type { DeferredProof, StepContext, Turn } from "../../../runner/steps/context.ts";
 import { noteFinished, noteStarted } from "../../../runner/steps/events.ts";
 import { leftBroken } from "../../../runner/steps/undo.ts";
@@ -15,11 +15,19 @@ import { undoStep } from "../../../runner/undo/undo.ts";
 import { holdsWithin } from "../../../util/holds-within.ts";
 import { findCommit } from "../commit.ts";
 import type { RunbookEnded } from "../core/records/runbook.ts";
-import { endBlocks } from "../run-block.ts";
+import { endBlocks, type runBlock } from "../run-block.ts";
 import { followBuild, followRunbook } from "./follow.ts";
 import { requireLoaded, showSteps, withNewMachines } from "./resolve.ts";
 import type { Following } from "./run-step.ts";
 import { noteWeakSpots } from "./weak-spots.ts";
+
+declare module "../../../runner/adapters.ts" {
+  interface Adapters {
+    readonly findCommit?: typeof findCommit;
+    readonly runBlock?: typeof runBlock;
+    readonly endBlocks?: typeof endBlocks;
+  }
+}
 
 const DATA_CHECK_MS = 30_000;
 /** People have their own way into any other cluster. */

@@ -3,15 +3,14 @@ import { FULL_REGISTRY, playbookWith, rulings } from "../../../../test/support/g
 import { memoryTarget } from "../../../../test/support/memory-target.ts";
 import { saying } from "../../../../test/support/message-values.ts";
 import { type Target } from "../../../core/target/target.ts";
-import { messageText } from "../../../text/say.ts";
-import { IS_READ_ONLY, type OpenSitePool } from "../probes/databases.ts";
 import {
   checkSiteCapabilities,
   checkSitePermissions,
-  checkSwitch,
-  findUnsafeSteps,
   guardEachCluster,
-} from "./guards.ts";
+} from "../../../runner/guards/each-site.ts";
+import { messageText } from "../../../text/say.ts";
+import { IS_READ_ONLY, type OpenSitePool } from "../probes/databases.ts";
+import { checkSwitch, findUnsafeSteps } from "./guards.ts";
 
 const { signal } = new AbortController();
 const argv = ["true"];

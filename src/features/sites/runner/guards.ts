@@ -1,21 +1,12 @@
-// Runs a guard on each site, and refuses a method that could end with two writers.
+// Refuses a method that could end with two writers.
 
 import type { Playbook, Registry } from "../../../core/playbook.ts";
+import type { ProbeSpec } from "../../../core/probe.ts";
 import { recordField } from "../../../core/records/recorded.ts";
-import {
-  describeSiteFlags,
-  type SitePart,
-  siteTarget,
-  splitBySite,
-} from "../../../core/sites/sites.ts";
-import { SITE_LEDGER } from "../../../core/sites/spec.ts";
+import { siteTarget } from "../../../core/sites/sites.ts";
 import { STEP_KINDS } from "../../../core/step-kinds.ts";
 import type { Target } from "../../../core/target/target.ts";
-import type { ClusterView } from "../../../core/target/view.ts";
 import type { GuardFinding } from "../../../runner/guards/finding.ts";
-import { checkCapabilities } from "../../../runner/guards/guards.ts";
-import { checkPermissions } from "../../../runner/guards/permissions.ts";
-import { readCluster } from "../../../runner/recheck.ts";
 import { type PlaybookContext, resolveSurroundings } from "../../../runner/surroundings.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
@@ -28,80 +19,17 @@ const BACK_OFF_RESET_MS = 10 * 60_000;
 
 type Findings = readonly GuardFinding[];
 
-export async function guardEachSite(
-  playbook: Playbook,
-  target: Target,
-  check: (part: SitePart) => Promise<Findings> | Findings,
-): Promise<Findings> {
-  const found = splitBySite(playbook, target).map(async (part) => {
-    const [{ site }, findings] = [part, await check(part)];
-    return site === undefined
-      ? findings
-      : findings.map((each) => ({
-          ...each,
-          ...recordField("detail", say`${site}: ${each.message ?? each.detail}`),
-        }));
-  });
-  return (await Promise.all(found)).flat();
-}
-
-/** For guards that need a cluster. `view` is that of `target`. */
-export function guardEachCluster(
-  { playbook, target }: Pick<PlaybookContext, "playbook" | "target">,
-  view: ClusterView,
-  check: (part: SitePart, view: ClusterView) => Promise<Findings> | Findings,
-  signal: AbortSignal,
-): Promise<Findings> {
-  return guardEachSite(playbook, target, async (part) =>
-    part.target.sites !== undefined
-      ? []
-      : check(part, part.site === undefined ? view : await readCluster(part.target, signal)),
-  );
-}
-
-export async function checkSiteCapabilities(
-  playbook: Playbook,
-  registry: Registry,
-  target: Target,
-): Promise<Findings> {
-  const [wanted, given] = [
-    (playbook.sites ?? []).map(({ name }) => name).toSorted(),
-    [...(target.sites?.targets.keys() ?? [])],
-  ];
-  if (wanted.join() === given.join())
-    return await guardEachSite(playbook, target, (part) => [
-      checkCapabilities(part.playbook, registry, part.target),
-    ]);
-  return [
-    refusal(
-      wanted.length === 0
-        ? say`the playbook has no sites; use --target`
-        : describeSiteFlags(wanted),
-    ),
-  ];
-}
-
 /** The data ledger names no site, and uses both. */
-export function checkSitePermissions(
+export function listSiteLedgers(
   playbook: Playbook,
-  registry: Registry,
-  target: Target,
-  signal: AbortSignal,
-): Promise<Findings> {
-  return guardEachSite(playbook, target, (part) => {
-    const dataLedgers = playbook.probes
-      .filter(({ type }) => type === SITE_LEDGER)
-      .map((each) => ({
-        ...each,
-        params: { ...each.params, ...findSiteLedgerParams(playbook)?.at[part.site ?? ""], at: {} },
-      }));
-    return checkPermissions(
-      { ...part.playbook, probes: [...part.playbook.probes, ...dataLedgers] },
-      registry,
-      part.target,
-      signal,
-    );
-  });
+  site: string | undefined,
+): readonly ProbeSpec[] {
+  return playbook.probes
+    .filter(({ type }) => type === SITE_LEDGER)
+    .map((each) => ({
+      ...each,
+      params: { ...each.params, ...findSiteLedgerParams(playbook)?.at[site ?? ""], at: {} },
+    }));
 }
 
 function refusal(why: Message): GuardFinding {

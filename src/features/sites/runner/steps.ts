@@ -1,10 +1,7 @@
 // The part that each step of a method plays in a switch.
 import type { MethodStep, Playbook, Registry } from "../../../core/playbook.ts";
 import type { SiteEffect } from "../../../core/records/site-effect.ts";
-import type { SiteContext, SiteObserver } from "../../../core/sites/context.ts";
-import { siteTarget } from "../../../core/sites/sites.ts";
-import { SITE_LEDGER } from "../../../core/sites/spec.ts";
-import type { Target } from "../../../core/target/target.ts";
+import { SITE_LEDGER } from "../core/records.ts";
 import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
 
 export interface SiteStep extends SiteEffect {
@@ -25,22 +22,6 @@ export function readSiteStep(step: MethodStep, registry: Registry): SiteStep | n
 
 export function otherSite({ sites = [] }: Pick<Playbook, "sites">, site: string): string {
   return sites.find(({ name }) => name !== site)?.name ?? "";
-}
-
-export function siteContext(
-  { sites = [] }: Playbook,
-  runTarget: Target,
-  site: string | undefined,
-  observer?: SiteObserver,
-): SiteContext | undefined {
-  const [own, other] = [
-    sites.find(({ name }) => name === site),
-    sites.find(({ name }) => name !== site),
-  ];
-  return (
-    own &&
-    other && { own, other: { ...other, target: siteTarget(runTarget, other.name) }, observer }
-  );
 }
 
 export function findSiteLedgerParams({ probes }: Playbook): SiteLedgerParams | undefined {

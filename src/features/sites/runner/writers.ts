@@ -10,12 +10,13 @@ import type { Target } from "../../../core/target/target.ts";
 import { type Journal, readJournal } from "../../../journal/journal.ts";
 import { appendIfPossible } from "../../../runner/acts.ts";
 import type { Adapters } from "../../../runner/adapters.ts";
+import type { SafetyReading } from "../../../runner/undo/aftermath.ts";
 import { joinWith } from "../../../text/layout.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { sleep } from "../../../util/clock.ts";
 import { shellWords } from "../../../util/shell-words.ts";
-import type { DatabaseFacts } from "../probes/databases.ts";
+import type { DatabaseFacts, OpenSitePool } from "../probes/databases.ts";
 import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
 import { describeIdleSlots, isSeenFollowing } from "./aftermath.ts";
 import { type Customers, findUnserved, wereCustomersElsewhere } from "./customers.ts";
@@ -40,6 +41,16 @@ export interface SiteSettings {
   readonly surroundings: Surroundings;
   /** Absent in runs of 0.4.0, and on another machine. */
   readonly customers?: Customers | undefined;
+}
+
+declare module "../../../runner/state.ts" {
+  interface KeptSites extends SiteSettings {}
+}
+
+declare module "../../../runner/adapters.ts" {
+  interface Adapters {
+    readonly openSitePool?: OpenSitePool;
+  }
 }
 
 export interface SiteAccess extends SiteSettings {
@@ -147,12 +158,8 @@ export async function whyKeepCut(
   return say`"${site}" stays cut off, because reconnecting it could leave two writers`;
 }
 
-export interface Writers {
+export interface Writers extends SafetyReading {
   readonly writer: string | null;
-  readonly isSafe: boolean;
-  /** Not safe for want of evidence, rather than seen to be broken. */
-  readonly isUnsure?: true;
-  readonly text: Text;
 }
 
 /** Journals who writes now, and what remains to do. Null if the run has changed neither. */

@@ -1,0 +1,14 @@
+import { type ObserveRun, type RunHooks, type StartedRun } from "../../../runner/run/observer.ts";
+import { followRunAlarms, type RunAlarms } from "../runner/run-alarms.ts";
+
+export const runObservers: readonly ObserveRun[] = [() => ({ start: observeAlarms })];
+
+function observeAlarms({ options: { playbook }, journal, stop }: StartedRun): RunHooks {
+  let alarms: RunAlarms | undefined;
+  return {
+    beforeGuards: async (instruments) => {
+      alarms = instruments.use(await followRunAlarms({ playbook, journal }, stop.signal));
+    },
+    afterRecovery: async () => await alarms?.answered(stop.signal),
+  };
+}

@@ -1,0 +1,11 @@
+import type { ObserveRun } from "../../../runner/run/observer.ts";
+import { backupHistory } from "../runner/backup-history.ts";
+
+export const runObservers: readonly ObserveRun[] = [
+  ({ reportsDir, offsite }, runId) => ({
+    start: ({ journal }) => ({
+      findHistory: (target, subject, evidence, signal) =>
+        backupHistory({ journal, reportsDir, runId, offsite, target }, subject, evidence, signal),
+    }),
+  }),
+];

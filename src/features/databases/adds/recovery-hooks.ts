@@ -1,0 +1,11 @@
+import type { RecoveryHooks } from "../../../runner/undo/recovery.ts";
+import { adviseDroppingRows } from "../runner/advise-dropping-rows.ts";
+
+const SQL_LEDGERS = new Set(["postgres-ledger", "mysql-ledger"]);
+
+export const recoveryHooks: readonly RecoveryHooks[] = [
+  {
+    describeLeftRows: ({ type, probe }) =>
+      SQL_LEDGERS.has(type) ? adviseDroppingRows(probe) : null,
+  },
+];

@@ -1,0 +1,6 @@
+import { type Message, say } from "../../../text/say.ts";
+import { TABLE_PREFIX } from "../probes/ledger/dialect.ts";
+
+export function adviseDroppingRows(probe: string): Message {
+  return say`Probe "${probe}" did not remove its test rows. Drop its table ${TABLE_PREFIX}…, or delete them from the "table" that you gave it.`;
+}

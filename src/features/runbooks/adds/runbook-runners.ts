@@ -1,0 +1,8 @@
+import type { RunbookRunner } from "../../../runner/steps/runbook-runner.ts";
+
+export const runbookRunners: readonly RunbookRunner[] = [
+  {
+    plan: async (...args) => (await import("../runner/plan.ts")).planRunbook(...args),
+    load: async () => (await import("../runner/runbook-step.ts")).runRunbookStep,
+  },
+];

@@ -1,0 +1,28 @@
+// The state that a dead runner left, and how a feature adds to it.
+
+import { type RunEvent } from "../../core/records/event.ts";
+import type { Text } from "../../text/say.ts";
+
+export interface Aftermath {
+  readonly state: "broken" | "undone-by-timer" | "nothing-broken" | "unknown";
+  readonly detail: string;
+}
+
+/** What a feature has read from the systems that a dead run changed. */
+export interface SafetyReading {
+  readonly isSafe: boolean;
+  /** Not safe for want of evidence, rather than seen to be broken. */
+  readonly isUnsure?: true;
+  readonly text: Text;
+}
+
+/** Finds changes that no open undo stands for. Each function returns null if there is none. */
+export interface AftermathCheck {
+  /** A change that counts however the run went on. */
+  readonly findLasting?: (
+    events: readonly RunEvent[],
+    reading: SafetyReading | null,
+  ) => Aftermath | null;
+  /** A change that counts unless the run saw the steady state return. */
+  readonly findUnfinished?: (events: readonly RunEvent[]) => Aftermath | null;
+}

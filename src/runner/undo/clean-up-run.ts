@@ -1,0 +1,115 @@
+import { type RunEvent } from "../../core/records/event.ts";
+import { openIntents } from "../../core/records/open-intents.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { atSite, listClusters } from "../../core/sites/sites.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
+import { deadline } from "../../util/clock.ts";
+import { type ActContext, appendIfPossible, performOpsWithRetries } from "../acts.ts";
+import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
+import { findRunStarted, type Recovery } from "./recovery.ts";
+import { type RecoverOptions } from "./sweep.ts";
+import { disarm, uncleanedIntents, undoTimerId } from "./undo.ts";
+
+/** A node that was off takes up to three minutes until it is ready. */
+const CLEANUP_BUDGET_MS = 300_000;
+
+/** Removes the timers and leftovers of ended steps, and what measuring wrote. */
+export async function cleanUpRun(
+  { run, events, options, restored, left }: Recovery,
+  context: ActContext,
+): Promise<void> {
+  const { journal, target } = context;
+  using budget = deadline(say`cleaning up`, CLEANUP_BUDGET_MS);
+  await reportRevertedSteps(context, run.run, events, options, budget.signal);
+  await disarmEnded(context, run.run, events, budget.signal);
+  for (const intent of uncleanedIntents(events)) {
+    options.onProgress(say`cleaning up after "${intent.name}"`);
+    const failures = await performOpsWithRetries(
+      atSite(context, intent.site),
+      intent.step,
+      "cleanup",
+      intent.cleanup,
+      budget.signal,
+    );
+    if (failures.length === 0)
+      appendIfPossible(journal, { type: "step.cleaned", data: { step: intent.step } });
+    if (failures.length === 0) restored.push(say`leftovers of "${intent.name}" removed`);
+    else left.push(joinTexts(failures, ";"));
+  }
+  for (const each of listClusters(target)) {
+    const own = ownLeftovers(each, run.run, findRunStarted(events)?.canaryNamespace ?? null);
+    const pods = await probingPodLeftovers(each, run.run, budget.signal);
+    await performOpsWithRetries(
+      { journal, target: each },
+      "-",
+      "cleanup",
+      [...own, ...pods],
+      budget.signal,
+    );
+  }
+}
+
+/**
+ * The journal and a timer can't change at once, so a timer can outlive a completed procedure and
+ * undo it.
+ */
+async function reportRevertedSteps(
+  { target, journal }: ActContext,
+  run: string,
+  events: readonly RunEvent[],
+  { onProgress }: RecoverOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const completed = uncleanedIntents(events).filter(({ undo }) => undo.length > 0);
+  if (completed.length === 0) return;
+  const timers = await orUnknown(target.undoTimers(signal));
+  for (const { step, name } of completed) {
+    const mayHaveFired =
+      timers?.some(({ id, state }) => id === undoTimerId(run, step) && state !== "armed") ??
+      isLeftArmed(events, step);
+    if (!mayHaveFired) continue;
+    const text =
+      timers === null
+        ? say`could not check whether the auto-undo timer for "${name}" has already fired`
+        : say`step "${name}" had completed, but the runner died before cancelling the step's auto-undo timer, and the timer fired. If the timer rolled etcd back to older data, newer writes are lost: restart every kubelet and your operators`;
+    appendIfPossible(journal, {
+      type: "note",
+      data: { kind: "deviation", ...recordField("text", text) },
+    });
+    onProgress(text);
+  }
+}
+
+/**
+ * A runner that died right after a step had ended left its timer, which would undo a completed
+ * procedure.
+ */
+async function disarmEnded(
+  context: ActContext,
+  run: string,
+  events: readonly RunEvent[],
+  signal: AbortSignal,
+): Promise<void> {
+  const open = new Set(openIntents(events).map(({ step }) => step));
+  const ended = events.flatMap((event) =>
+    event.type === "step.intent" && !open.has(event.data.step) ? [event.data.step] : [],
+  );
+  if (ended.length === 0) return;
+  const timers = await orUnknown(context.target.undoTimers(signal));
+  for (const step of ended) {
+    const hasTimer =
+      timers?.some(({ id }) => id === undoTimerId(run, step)) ?? isLeftArmed(events, step);
+    if (hasTimer) await disarm(context, run, step, false, signal);
+  }
+}
+
+/** What the journal knows of a step's timer, for when the target can't list its timers. */
+function isLeftArmed(events: readonly RunEvent[], step: string): boolean {
+  const last = events.findLast(
+    ({ type, data }) =>
+      (type === "deadman.armed" || type === "deadman.disarmed") && data.step === step,
+  );
+  return last?.type === "deadman.armed";
+}
