@@ -28,7 +28,7 @@ import { runsRealPods } from "./measuring/service-probes.ts";
 import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
 import type { StepContext } from "./steps/context.ts";
-import { checkData } from "./watch/watch.ts";
+import { checkData } from "./watch/verify-data.ts";
 
 /** Time allowed for the residue scan. */
 const RESIDUE_BUDGET_MS = 30_000;

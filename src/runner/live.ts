@@ -95,23 +95,7 @@ export function liveProbes(): Live {
       if (row === undefined || state === undefined) return;
       for (const [n, code, latencyMs] of samples) {
         if (code !== SAMPLE.ok && code !== SAMPLE.notSampled) noteFailure(state, row, n);
-        if (code !== SAMPLE.ok) continue;
-        const ackMs = row.t0Ms + n * row.everyMs + latencyMs;
-        const before = state.lastOkMs ?? state.startedMs;
-        const limitMs = outageThresholdMs(row.everyMs);
-        if (ackMs - state.lastAnswerMs > limitMs) {
-          state.provedGoodMs = Math.max(
-            state.provedGoodMs,
-            state.lastAnswerMs - state.answeredSinceMs,
-          );
-          state.answeredSinceMs = ackMs;
-        }
-        if (ackMs - before > limitMs) {
-          state.lastOutageEndMs = ackMs;
-          state.provedGoodMs = 0;
-        }
-        state.lastAnswerMs = Math.max(state.lastAnswerMs, ackMs);
-        if (state.lastOkMs === null || ackMs > state.lastOkMs) state.lastOkMs = ackMs;
+        if (code === SAMPLE.ok) noteAnswer(state, row, row.t0Ms + n * row.everyMs + latencyMs);
       }
     },
     drop: (probe) => void states.delete(probe),
@@ -157,6 +141,21 @@ export function liveProbes(): Live {
         : Math.max(state.provedGoodMs, state.lastAnswerMs - state.answeredSinceMs);
     },
   };
+}
+
+function noteAnswer(state: State, row: ProbeRow, ackMs: number): void {
+  const before = state.lastOkMs ?? state.startedMs;
+  const limitMs = outageThresholdMs(row.everyMs);
+  if (ackMs - state.lastAnswerMs > limitMs) {
+    state.provedGoodMs = Math.max(state.provedGoodMs, state.lastAnswerMs - state.answeredSinceMs);
+    state.answeredSinceMs = ackMs;
+  }
+  if (ackMs - before > limitMs) {
+    state.lastOutageEndMs = ackMs;
+    state.provedGoodMs = 0;
+  }
+  state.lastAnswerMs = Math.max(state.lastAnswerMs, ackMs);
+  if (state.lastOkMs === null || ackMs > state.lastOkMs) state.lastOkMs = ackMs;
 }
 
 /** Maximum delay between taking a sample and receiving its batch. */

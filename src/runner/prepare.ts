@@ -133,22 +133,7 @@ export async function prepareRun(
     ),
   );
   const view = await readCluster(target, signal);
-  const residue = await removeLateKeys(
-    target,
-    await findResidue(target, signal),
-    (what) =>
-      journal.append({
-        type: "note",
-        data: {
-          kind: "warning",
-          ...recordField(
-            "text",
-            say`removed test writes that arrived after an earlier run had ended: ${what}`,
-          ),
-        },
-      }),
-    signal,
-  );
+  const residue = await scanResidue(target, journal, signal);
   guard([checkCleanTarget(target, residue)]);
   // After the residue scan, which reports an API server that an earlier drill left down and that
   // couldn't list nodes.
@@ -187,6 +172,45 @@ export async function prepareRun(
     )),
   ]);
   guard(await checkStops({ playbook, registry, target, runId }, signal));
+  await requireSteadyState({ playbook, registry, target }, runId, journal, signal);
+  // After the steady state, which may wait for workloads to appear.
+  guard(
+    await guardEachSite(playbook, target, (part) =>
+      checkMeasurable(part.playbook, registry, part.target, signal),
+    ),
+  );
+  return { plan, target, residue };
+}
+
+async function scanResidue(
+  target: Target,
+  journal: Journal,
+  signal: AbortSignal,
+): Promise<readonly Residue[]> {
+  return await removeLateKeys(
+    target,
+    await findResidue(target, signal),
+    (what) =>
+      journal.append({
+        type: "note",
+        data: {
+          kind: "warning",
+          ...recordField(
+            "text",
+            say`removed test writes that arrived after an earlier run had ended: ${what}`,
+          ),
+        },
+      }),
+    signal,
+  );
+}
+
+async function requireSteadyState(
+  { playbook, registry, target }: Pick<RunOptions, "playbook" | "registry" | "target">,
+  runId: string,
+  journal: Journal,
+  signal: AbortSignal,
+): Promise<void> {
   for (const expectation of playbook.steadyState) {
     const checked = await checkExpectation(
       registry,
@@ -207,13 +231,6 @@ export async function prepareRun(
       throw createError("NOT_STEADY", reason, say`nothing was touched; repair the cluster first`);
     }
   }
-  // After the steady state, which may wait for workloads to appear.
-  guard(
-    await guardEachSite(playbook, target, (part) =>
-      checkMeasurable(part.playbook, registry, part.target, signal),
-    ),
-  );
-  return { plan, target, residue };
 }
 
 /**

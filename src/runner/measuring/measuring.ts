@@ -12,14 +12,15 @@ import { recordField } from "../../core/records/recorded.ts";
 import { splitBySite } from "../../core/sites/sites.ts";
 import { onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
-import { startProbes } from "../../probes/client.ts";
+import { type ProbeRun, startProbes } from "../../probes/client.ts";
 import type { ProbeSetup } from "../../probes/protocol.ts";
-import { say, type Text } from "../../text/say.ts";
+import { say } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { resourceStack } from "../../util/resource-stack.ts";
+import { type ResourceStack, resourceStack } from "../../util/resource-stack.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { Adapters } from "../adapters.ts";
 import { type Live, liveProbes } from "../live.ts";
@@ -27,6 +28,7 @@ import { GENTLE_POLL_MS } from "../plan/pace.ts";
 import { readCluster } from "../recheck.ts";
 import { type CheckContexts, openCheckContexts } from "./check-contexts.ts";
 import type { KeyFollower } from "./follow-keys.ts";
+import { logProbes } from "./log-probes.ts";
 import { recordPressure } from "./pressure.ts";
 import { createRound } from "./round.ts";
 import { requireWorkingProbes } from "./working-probes.ts";
@@ -97,81 +99,20 @@ export async function startMeasuring(
   options: MeasuringOptions,
   signal: AbortSignal,
 ): Promise<Measuring> {
-  const { playbook, registry, target, journal, runId } = options;
+  const { playbook, target, journal, runId } = options;
   const view = await readCluster(target, signal);
   const expectedVoters = view.members.filter(
     (member) => !member.learner && member.id !== null,
   ).length;
   await using opening = resourceStack();
-  const checks = new Map<string | undefined, CheckContexts>();
-  for (const part of splitBySite(playbook, target)) {
-    const seen = part.site === undefined ? view : await readCluster(part.target, signal);
-    checks.set(
-      part.site,
-      opening.use(await openCheckContexts({ ...part, registry, runId }, seen, signal)),
-    );
-  }
-  const isCopyOnly = onlyRestoresCopies(playbook, registry);
+  const checks = await openChecks(options, view, opening, signal);
   const live = liveProbes();
-  const lifelines = new Set(playbook.lifelines.map(({ id }) => id));
-  const failures = new Map<string, Text>();
-  const lost = new Map<string, Text>();
-  const writes: SentinelWrite[] = [];
+  const { events, writes, failures, lost, isFenced } = logProbes(journal, live, options.onChange);
   let turned: { readonly found: SentinelCheck; readonly atMs: number } | null = null;
-  let isFenced = false;
   const start = options.adapters?.startProbes ?? startProbes;
   const run = await (options.wrapProbes?.(start, live) ?? start)(
-    {
-      connection: target.connection(),
-      expectedVoters,
-      probes: [
-        ...(isCopyOnly ? [] : withRedundancy(playbook.probes, target)),
-        ...playbook.lifelines,
-      ],
-      sentinel: target.capabilities.has("etcd") && !isCopyOnly ? playbook.sentinel : null,
-      runId,
-      monoAnchorMs: journal.anchorMs,
-      batchEveryMs: BATCH_EVERY_MS,
-      shell: options.shell,
-    },
-    {
-      onSamples: (row, samples) => {
-        live.samples(row, samples);
-        appendIfPossible(journal, { type: "samples", data: { row, shots: samples } });
-      },
-      onSentinel: (batch) => {
-        writes.push(...batch);
-        appendIfPossible(journal, { type: "sentinel", data: { writes: batch } });
-      },
-      onStall: (fromMs, toMs) => {
-        live.stalled(fromMs, toMs);
-        appendIfPossible(journal, { type: "stalled", data: { fromMs, toMs } });
-      },
-      onDataLedger: (data) => appendIfPossible(journal, { type: "ledger.checked", data }),
-      onClock: (probe, errorMs) =>
-        appendIfPossible(journal, { type: "probe.clock", data: { probe, errorMs } }),
-      onLost: (probe, why) => {
-        lost.set(probe, why);
-        live.drop(probe);
-        appendIfPossible(journal, {
-          type: "note",
-          data: {
-            kind: "deviation",
-            ...recordField("text", say`probe "${probe}" stopped sampling: ${why}`),
-          },
-        });
-      },
-      onFenced: () => {
-        isFenced = true;
-      },
-      onChange: options.onChange,
-      onFailure: (probe, why) => void failures.set(probe, why),
-      onError: (why) =>
-        appendIfPossible(journal, {
-          type: "note",
-          data: { kind: "warning", ...recordField("text", say`probe worker: ${why}`) },
-        }),
-    },
+    describeSetup(options, expectedVoters),
+    events,
     signal,
   ).catch(async (error: unknown) => {
     // An abort during the warm-up leaves keys, and a run that never measured has no cleanup.
@@ -187,39 +128,13 @@ export async function startMeasuring(
       ? null
       : { prefix: run.sentinelPrefix, everyMs: playbook.sentinel.everyMs };
   live.start(run.rows, journal.nowMs());
-  journal.append({
-    type: "probes.started",
-    data: {
-      baselineMs: playbook.baselineMs,
-      rows: run.rows.map((row) =>
-        lifelines.has(row.probe) ? { ...row, type: lifelineType(row.type) } : row,
-      ),
-      sentinel:
-        sentinel === null || playbook.sentinel === null
-          ? null
-          : { ...sentinel, deadlineMs: playbook.sentinel.deadlineMs },
-    },
-  });
+  noteProbesStarted(options, run, sentinel);
   const pressure = recordPressure(target, journal, options.adapters?.readCpuWaitMs);
   const startedMs = journal.nowMs();
   const round = createRound(run, journal.nowMs);
   let stopping: Promise<void> | null = null;
   const stop = (): Promise<void> => {
-    stopping ??= (async () => {
-      using budget = deadline(say`stopping the probes`, 60_000);
-      const atMs = journal.nowMs();
-      await run.stop(budget.signal).catch((error: unknown) =>
-        appendIfPossible(journal, {
-          type: "note",
-          data: {
-            kind: "warning",
-            ...recordField("text", say`stopping the probes: ${errorSummary(error)}`),
-          },
-        }),
-      );
-      pressure?.[Symbol.dispose]();
-      appendIfPossible(journal, { type: "probes.stopped", data: { atMs } });
-    })();
+    stopping ??= stopProbes(run, pressure, journal);
     return stopping;
   };
   const endChecks = opening.keep();
@@ -251,7 +166,7 @@ export async function startMeasuring(
     },
     waitUntilNothingCanLand: async (landSignal) => {
       const last = writes.findLast((write) => write[1] === WRITE.indeterminate);
-      if (last !== undefined && !isFenced)
+      if (last !== undefined && !isFenced())
         await sleep(last[3] + LANDING_MS - journal.nowMs(), landSignal);
     },
     stop,
@@ -260,6 +175,80 @@ export async function startMeasuring(
       await endChecks();
     },
   };
+}
+
+/** By site. */
+async function openChecks(
+  { playbook, registry, target, runId }: MeasuringOptions,
+  view: ClusterView,
+  opening: ResourceStack,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string | undefined, CheckContexts>> {
+  const checks = new Map<string | undefined, CheckContexts>();
+  for (const part of splitBySite(playbook, target)) {
+    const seen = part.site === undefined ? view : await readCluster(part.target, signal);
+    checks.set(
+      part.site,
+      opening.use(await openCheckContexts({ ...part, registry, runId }, seen, signal)),
+    );
+  }
+  return checks;
+}
+
+function describeSetup(options: MeasuringOptions, expectedVoters: number): ProbeSetup {
+  const { playbook, registry, target, journal, runId } = options;
+  const isCopyOnly = onlyRestoresCopies(playbook, registry);
+  return {
+    connection: target.connection(),
+    expectedVoters,
+    probes: [...(isCopyOnly ? [] : withRedundancy(playbook.probes, target)), ...playbook.lifelines],
+    sentinel: target.capabilities.has("etcd") && !isCopyOnly ? playbook.sentinel : null,
+    runId,
+    monoAnchorMs: journal.anchorMs,
+    batchEveryMs: BATCH_EVERY_MS,
+    shell: options.shell,
+  };
+}
+
+function noteProbesStarted(
+  { playbook, journal }: MeasuringOptions,
+  run: ProbeRun,
+  sentinel: Measuring["sentinel"],
+): void {
+  const lifelines = new Set(playbook.lifelines.map(({ id }) => id));
+  journal.append({
+    type: "probes.started",
+    data: {
+      baselineMs: playbook.baselineMs,
+      rows: run.rows.map((row) =>
+        lifelines.has(row.probe) ? { ...row, type: lifelineType(row.type) } : row,
+      ),
+      sentinel:
+        sentinel === null || playbook.sentinel === null
+          ? null
+          : { ...sentinel, deadlineMs: playbook.sentinel.deadlineMs },
+    },
+  });
+}
+
+async function stopProbes(
+  run: ProbeRun,
+  pressure: ReturnType<typeof recordPressure>,
+  journal: Journal,
+): Promise<void> {
+  using budget = deadline(say`stopping the probes`, 60_000);
+  const atMs = journal.nowMs();
+  await run.stop(budget.signal).catch((error: unknown) =>
+    appendIfPossible(journal, {
+      type: "note",
+      data: {
+        kind: "warning",
+        ...recordField("text", say`stopping the probes: ${errorSummary(error)}`),
+      },
+    }),
+  );
+  pressure?.[Symbol.dispose]();
+  appendIfPossible(journal, { type: "probes.stopped", data: { atMs } });
 }
 
 /** Redundancy is one of the four recoveries, so it is always measured where it can be. */

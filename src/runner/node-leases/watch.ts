@@ -31,6 +31,8 @@ const MAX_LOGINS = 8;
 /** A reading that is this much later than planned says nothing about the present. */
 const STALE_MS = 10_000;
 
+type Poller = ReturnType<typeof pollLeases>;
+
 interface Run {
   readonly live: Live;
   readonly watch: Pick<Watch, "lastView">;
@@ -63,56 +65,19 @@ export function watchNodeLeases(
   const risky = listRiskySteps(playbook, registry);
   if (kube === null || risky.size === 0) return undefined;
   const trials: Trial[] = [];
-  const logins = new Map<string, Promise<string | null>>();
   /** A victim is a bystander of a later fault only if it has renewed since this time. */
   const hitAtMs = new Map<string, number>();
-  const findWritableSince = trackWrites();
   let current: { readonly trial: Trial; readonly run: Run } | null = null;
   let { probes } = playbook;
 
-  const explainSilence = async (trial: Trial, run: Run, node: Bystander): Promise<void> => {
-    const view = run.watch.lastView()?.view;
-    if (!logins.has(node.name) && logins.size < MAX_LOGINS)
-      logins.set(node.name, findOnlyServer(target, view, node.name, poller.signal));
-    const server = await logins.get(node.name);
-    if (server != null && trial.servers.includes(server)) node.tiedTo = server;
-  };
-  const poller = pollLeases(kube, journal, (reading) => {
-    if (current === null) return;
-    const { trial, run } = current;
-    const seen = run.watch.lastView();
-    const view = seen?.view;
-    const unready = listServerNodes(
-      (view?.kube?.components ?? []).flatMap(({ name, ready }) => (ready === false ? name : [])),
-    );
-    const sinceMs = Math.max(
-      trial.undoAtMs ?? trial.injectedAtMs,
-      findWritableSince(reading, view, probes, run.live),
-    );
-    if (seen !== null)
-      for (const leader of trial.leaders) updateLeader(leader, seen, reading.atMs - sinceMs);
-    const isFaultIn = trial.intent.goal === "survive" && trial.undoAtMs === null;
-    for (const node of trial.nodes) {
-      const renewal = reading.nodes.get(node.name);
-      if (renewal === undefined) continue;
-      updateBystander(node, renewal, {
-        atMs: reading.atMs,
-        writableSinceMs: unready.includes(node.name) ? Infinity : sinceMs,
-        mayHang: trial.mayHang || !isFaultIn,
-        isFaultIn,
-      });
-      if (isFaultIn && trial.servers.length > 0 && isOverdue(renewal, reading.atMs))
-        void explainSilence(trial, run, node);
-    }
+  const update = createTrialUpdater(target, () => poller.signal);
+  const poller: Poller = pollLeases(kube, journal, (reading) => {
+    if (current !== null) update(current.trial, current.run, reading, probes);
   });
   const hasLease = ({ name }: Bystander): boolean => poller.last()?.nodes.has(name) === true;
   const someNode = (holds: (trial: Trial, node: Bystander) => boolean): boolean => {
     const trial = current?.trial;
     return trial?.nodes.some((node) => hasLease(node) && holds(trial, node)) === true;
-  };
-  const waitWhile = async (holds: () => boolean, maxMs: number, signal: AbortSignal) => {
-    const untilMs = journal.nowMs() + maxMs;
-    while (holds() && journal.nowMs() < untilMs) await sleep(WAIT_STEP_MS, signal);
   };
   const someLeader = (holds: (trial: Trial, leader: Leader) => boolean): boolean => {
     const trial = current?.trial;
@@ -126,15 +91,7 @@ export function watchNodeLeases(
 
   return {
     baseline: async (signal) => {
-      await waitWhile(() => !poller.isForbidden() && poller.last() === null, STALE_MS, signal);
-      // Nodes that join from here on are not waited for.
-      const names = [...(poller.last()?.nodes.keys() ?? [])];
-      const isWaiting = (): boolean => names.some((name) => isUnseen(poller.last(), name));
-      await waitWhile(isWaiting, MAX_BASELINE_MS, signal);
-      hasBaseline = poller.last() !== null && !isWaiting();
-      if (!poller.isForbidden()) return;
-      const text = say`the nodes' heartbeats are not watched, because the kubeconfig's user may not list leases in kube-node-lease. To print a role that allows it, run \`firedrill rbac PLAYBOOK\``;
-      journal.append({ type: "note", data: { kind: "warning", ...recordField("text", text) } });
+      hasBaseline = await awaitRenewals(poller, journal, signal);
     },
     beforeFault: (run, intent) => {
       if (!risky.has(intent.name)) return;
@@ -143,25 +100,10 @@ export function watchNodeLeases(
       const watched = new Set(current?.trial.nodes.map(({ name }) => name));
       current = null;
       if (poller.isForbidden() || faults.some(({ name }) => risky.get(name) === "unknown")) return;
-      const down = faults.flatMap(({ victims }) => victims);
-      const victims = listVictimNodes(down, run.watch.lastView()?.view);
-      const { atMs = 0, nodes = [] } = poller.last() ?? {};
-      const servers = listServerNodes(down);
-      const needsLeaders = intent.goal === "survive" && servers.length > 0;
-      const trial: Trial = {
-        intent,
-        victims,
-        nodes: [...nodes]
-          .filter(([name]) => !victims.has(name))
-          .map(([name, renewal]) => ({ name, renewal, readAtMs: atMs, missedMs: 0 }))
-          .filter((node) => watched.has(node.name) || isBeating(node, hitAtMs.get(node.name) ?? 0)),
-        leaders: needsLeaders ? listLeaders(run.watch.lastView(), down) : [],
-        servers,
-        mayHang: !faults.every(closesConnections),
-        isUnchecked: !hasBaseline,
-        injectedAtMs: Infinity,
-        undoAtMs: null,
-      };
+      const isWatched = (node: Bystander): boolean =>
+        watched.has(node.name) || isBeating(node, hitAtMs.get(node.name) ?? 0);
+      const trial = openTrial(run, intent, faults, poller.last(), isWatched);
+      trial.isUnchecked = !hasBaseline;
       trials.push(trial);
       current = { trial, run };
     },
@@ -186,8 +128,6 @@ export function watchNodeLeases(
     },
     finish: async (mayWait, signal) => {
       probes = [];
-      const mayReturn = (trial: Trial, node: Bystander): boolean =>
-        isOpen(trial, node) || (!isBeating(node, 0) && !isGivenUp(node));
       const isWaiting = (): boolean =>
         someNode(mayReturn) ||
         someLeader(
@@ -195,11 +135,8 @@ export function watchNodeLeases(
             gap !== undefined && renewedAfterMs < injectedAtMs,
         );
       // A stop only ends the wait: nodes that are still open are reported as not checked.
-      if (mayWait) await bestEffort(waitWhile(isWaiting, MAX_RETURN_MS, signal));
-      const isAnyLost = trials.some(({ nodes }) =>
-        nodes.some(({ lostMs }) => lostMs !== undefined),
-      );
-      const staying = isAnyLost ? await listStayingNodes(kube, poller.signal) : null;
+      if (mayWait) await bestEffort(waitWhile(journal, isWaiting, MAX_RETURN_MS, signal));
+      const staying = trials.some(hasLostNode) ? await listStayingNodes(kube, poller.signal) : null;
       const stays = (node: Bystander): boolean => staying?.has(node.name) ?? hasLease(node);
       for (const trial of trials.filter(({ injectedAtMs }) => Number.isFinite(injectedAtMs))) {
         const data = summarizeTrial(trial, stays, mayWait && trial === current?.trial);
@@ -209,6 +146,112 @@ export function watchNodeLeases(
     },
     [Symbol.asyncDispose]: () => poller[Symbol.asyncDispose](),
   };
+}
+
+/** Returns whether it is known of every node if it renews its lease. */
+async function awaitRenewals(
+  poller: Poller,
+  journal: Journal,
+  signal: AbortSignal,
+): Promise<boolean> {
+  await waitWhile(journal, () => !poller.isForbidden() && poller.last() === null, STALE_MS, signal);
+  // Nodes that join from here on are not waited for.
+  const names = [...(poller.last()?.nodes.keys() ?? [])];
+  const isWaiting = (): boolean => names.some((name) => isUnseen(poller.last(), name));
+  await waitWhile(journal, isWaiting, MAX_BASELINE_MS, signal);
+  const hasBaseline = poller.last() !== null && !isWaiting();
+  if (!poller.isForbidden()) return hasBaseline;
+  const text = say`the nodes' heartbeats are not watched, because the kubeconfig's user may not list leases in kube-node-lease. To print a role that allows it, run \`firedrill rbac PLAYBOOK\``;
+  journal.append({ type: "note", data: { kind: "warning", ...recordField("text", text) } });
+  return hasBaseline;
+}
+
+function openTrial(
+  run: Run,
+  intent: StepIntent,
+  faults: readonly StepIntent[],
+  reading: LeaseReading | null,
+  isWatched: (node: Bystander) => boolean,
+): Trial {
+  const down = faults.flatMap(({ victims }) => victims);
+  const victims = listVictimNodes(down, run.watch.lastView()?.view);
+  const { atMs = 0, nodes = [] } = reading ?? {};
+  const servers = listServerNodes(down);
+  const needsLeaders = intent.goal === "survive" && servers.length > 0;
+  return {
+    intent,
+    victims,
+    nodes: [...nodes]
+      .filter(([name]) => !victims.has(name))
+      .map(([name, renewal]) => ({ name, renewal, readAtMs: atMs, missedMs: 0 }))
+      .filter(isWatched),
+    leaders: needsLeaders ? listLeaders(run.watch.lastView(), down) : [],
+    servers,
+    mayHang: !faults.every(closesConnections),
+    isUnchecked: false,
+    injectedAtMs: Infinity,
+    undoAtMs: null,
+  };
+}
+
+/** Returns the function that applies each reading to a trial's nodes and leaders. */
+function createTrialUpdater(
+  target: Target,
+  readSignal: () => AbortSignal,
+): (trial: Trial, run: Run, reading: LeaseReading, probes: Playbook["probes"]) => void {
+  const logins = new Map<string, Promise<string | null>>();
+  const findWritableSince = trackWrites();
+  const explainSilence = async (trial: Trial, run: Run, node: Bystander): Promise<void> => {
+    const view = run.watch.lastView()?.view;
+    if (!logins.has(node.name) && logins.size < MAX_LOGINS)
+      logins.set(node.name, findOnlyServer(target, view, node.name, readSignal()));
+    const server = await logins.get(node.name);
+    if (server != null && trial.servers.includes(server)) node.tiedTo = server;
+  };
+  return (trial, run, reading, probes) => {
+    const seen = run.watch.lastView();
+    const view = seen?.view;
+    const unready = listServerNodes(
+      (view?.kube?.components ?? []).flatMap(({ name, ready }) => (ready === false ? name : [])),
+    );
+    const sinceMs = Math.max(
+      trial.undoAtMs ?? trial.injectedAtMs,
+      findWritableSince(reading, view, probes, run.live),
+    );
+    if (seen !== null)
+      for (const leader of trial.leaders) updateLeader(leader, seen, reading.atMs - sinceMs);
+    const isFaultIn = trial.intent.goal === "survive" && trial.undoAtMs === null;
+    for (const node of trial.nodes) {
+      const renewal = reading.nodes.get(node.name);
+      if (renewal === undefined) continue;
+      updateBystander(node, renewal, {
+        atMs: reading.atMs,
+        writableSinceMs: unready.includes(node.name) ? Infinity : sinceMs,
+        mayHang: trial.mayHang || !isFaultIn,
+        isFaultIn,
+      });
+      if (isFaultIn && trial.servers.length > 0 && isOverdue(renewal, reading.atMs))
+        void explainSilence(trial, run, node);
+    }
+  };
+}
+
+function mayReturn(trial: Trial, node: Bystander): boolean {
+  return isOpen(trial, node) || (!isBeating(node, 0) && !isGivenUp(node));
+}
+
+function hasLostNode({ nodes }: Trial): boolean {
+  return nodes.some(({ lostMs }) => lostMs !== undefined);
+}
+
+async function waitWhile(
+  journal: Journal,
+  holds: () => boolean,
+  maxMs: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const untilMs = journal.nowMs() + maxMs;
+  while (holds() && journal.nowMs() < untilMs) await sleep(WAIT_STEP_MS, signal);
 }
 
 /** Whether a lease has neither moved nor missed its turn. */

@@ -7,12 +7,13 @@ import { votingMembers } from "../../../core/etcd/voters.ts";
 import { quorumSize } from "../../../core/kube/selector.ts";
 import { opFacts } from "../../../core/operations/index.ts";
 import { retryRead } from "../../../core/patient-read.ts";
-import type { PlannedListing, PlannedStep } from "../../../core/plan.ts";
+import type { PlannedListing } from "../../../core/plan.ts";
 import type { RunbookSpec } from "../../../core/playbook.ts";
 import { commandBlocks } from "../../../core/runbook/document.ts";
 import { RUNNER } from "../../../core/runbook/settings.ts";
 import type { Target } from "../../../core/target/target.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
+import type { RunbookPlan, RunbookSites } from "../../../runner/steps/runbook-runner.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { isLocalHost, urlHost } from "../../../util/net/address.ts";
 import { redact } from "../../../util/redact.ts";
@@ -48,11 +49,8 @@ export async function planRunbook(
   target: Target,
   view: ClusterView,
   signal: AbortSignal,
-  sites?: {
-    readonly contexts: ReadonlyMap<string, readonly string[]>;
-    readonly lost: readonly string[];
-  },
-): Promise<Pick<PlannedStep, keyof PlannedStep & `runbook${string}`>> {
+  sites?: RunbookSites,
+): Promise<RunbookPlan> {
   const { runbook } = requireLoaded(spec);
   const { file, by, limitMs } = spec;
   const made = earlier
@@ -87,29 +85,7 @@ export async function planRunbook(
     victims: faults.flatMap(planVictims),
     outputs: (made.length > 0 ? earlier : faults).map(({ output }) => output),
   };
-  const named = findOutside(spec, scene).map((each) => ({
-    ...each,
-    site: [...(sites?.contexts ?? [])].find(
-      ([, names]) => each.kind === "context" && names.includes(each.destination),
-    )?.[0],
-  }));
-  const others = named.filter(({ site }) => site === undefined);
-  const needsLost = named.flatMap(({ site = "", line }) =>
-    sites?.lost.includes(site) === true ? [{ site, by: `${file}:${line}` }] : [],
-  );
-  // People use their own kubeconfig.
-  const renamed = named.flatMap(({ site = "", line, destination }) => {
-    const [own = destination] = sites?.contexts.get(site) ?? [];
-    return by === "people" && own !== destination
-      ? [
-          {
-            line,
-            code: "other-context",
-            message: `people need a context "${destination}"; this site's is "${own}"`,
-          },
-        ]
-      : [];
-  });
+  const { others, needsLost, renamed } = sortDestinations(spec, findOutside(spec, scene), sites);
   const unlisted = others
     .filter(({ destination }) => !spec.allow.includes(destination))
     .map(({ text }) => text);
@@ -156,6 +132,38 @@ export async function planRunbook(
       message: redact(message),
     })),
   };
+}
+
+/** Tells the sites' own contexts from other systems that a runbook names. */
+function sortDestinations(
+  { file, by }: RunbookSpec,
+  outside: ReturnType<typeof findOutside>,
+  sites: RunbookSites | undefined,
+) {
+  const named = outside.map((each) => ({
+    ...each,
+    site: [...(sites?.contexts ?? [])].find(
+      ([, names]) => each.kind === "context" && names.includes(each.destination),
+    )?.[0],
+  }));
+  const others = named.filter(({ site }) => site === undefined);
+  const needsLost = named.flatMap(({ site = "", line }) =>
+    sites?.lost.includes(site) === true ? [{ site, by: `${file}:${line}` }] : [],
+  );
+  // People use their own kubeconfig.
+  const renamed = named.flatMap(({ site = "", line, destination }) => {
+    const [own = destination] = sites?.contexts.get(site) ?? [];
+    return by === "people" && own !== destination
+      ? [
+          {
+            line,
+            code: "other-context",
+            message: `people need a context "${destination}"; this site's is "${own}"`,
+          },
+        ]
+      : [];
+  });
+  return { others, needsLost, renamed };
 }
 
 /** Within a step, people see a block with its placeholders filled in. */

@@ -1,0 +1,14 @@
+import { type Playbook } from "../../../core/playbook.ts";
+import { type Journal } from "../../../journal/journal.ts";
+import { openBook } from "../probes/book.ts";
+import { logAnswers } from "./answers.ts";
+
+/** What the referee reads to follow a switch. */
+export interface SwitchSources {
+  readonly playbook: Playbook;
+  readonly journal: Journal;
+  readonly book: ReturnType<typeof openBook>;
+  readonly answers: ReturnType<typeof logAnswers>;
+  /** Silence that shows a cut or a fence to work. */
+  readonly quietMs: number;
+}
