@@ -9,7 +9,7 @@ import { recordField } from "../core/records/recorded.ts";
 import { sitePlan, siteTarget } from "../core/sites/sites.ts";
 import { STEP_KINDS } from "../core/step-kinds.ts";
 import { relevantFacts, requiredCapabilities } from "../core/target/playbook-needs.ts";
-import { type Residue, type Target, type TargetFacts } from "../core/target/target.ts";
+import type { Residue, Target, TargetFacts } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import type { Journal } from "../journal/journal.ts";
 import { say, type Text } from "../text/say.ts";

@@ -1,15 +1,15 @@
 // Runs a guard on each cluster of a target.
 
-import { type Playbook, type Registry } from "../../core/playbook.ts";
+import type { Playbook, Registry } from "../../core/playbook.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { describeSiteFlags, type SitePart, splitBySite } from "../../core/sites/sites.ts";
-import { type Target } from "../../core/target/target.ts";
-import { type ClusterView } from "../../core/target/view.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 import { featureGuards } from "../../features/joined/guards.ts";
 import { say } from "../../text/say.ts";
 import { readCluster } from "../recheck.ts";
-import { type PlaybookContext } from "../surroundings.ts";
-import { type GuardFinding } from "./finding.ts";
+import type { PlaybookContext } from "../surroundings.ts";
+import type { GuardFinding } from "./finding.ts";
 import { checkCapabilities } from "./guards.ts";
 import { checkPermissions } from "./permissions.ts";
 

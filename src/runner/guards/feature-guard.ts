@@ -1,7 +1,7 @@
-import { type Playbook } from "../../core/playbook.ts";
+import type { Playbook } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
-import { type PlaybookContext } from "../surroundings.ts";
-import { type GuardFinding } from "./finding.ts";
+import type { PlaybookContext } from "../surroundings.ts";
+import type { GuardFinding } from "./finding.ts";
 
 type Findings = Promise<readonly GuardFinding[]>;
 

@@ -1,10 +1,10 @@
-import { type SentinelWrite } from "../../core/records/event.ts";
+import type { SentinelWrite } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
-import { type Journal } from "../../journal/journal.ts";
+import type { Journal } from "../../journal/journal.ts";
 import type { ProbeEvents } from "../../probes/client.ts";
 import { say, type Text } from "../../text/say.ts";
 import { appendIfPossible } from "../acts.ts";
-import { type Live } from "../live.ts";
+import type { Live } from "../live.ts";
 
 interface ProbeLog {
   readonly events: ProbeEvents;

@@ -1,9 +1,9 @@
-import { type BoundDrill, type Drill, type StepPlan } from "../../core/drill.ts";
+import type { BoundDrill, Drill, StepPlan } from "../../core/drill.ts";
 import { isHandedOver } from "../../core/ending-step.ts";
 import { createError } from "../../core/errors.ts";
 import { handOverMembers } from "../../core/operations/builders.ts";
-import { type MethodStep, type Playbook, type Registry } from "../../core/playbook.ts";
-import { type Target } from "../../core/target/target.ts";
+import type { MethodStep, Playbook, Registry } from "../../core/playbook.ts";
+import type { Target } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { bindRise } from "./rise.ts";
 

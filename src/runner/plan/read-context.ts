@@ -1,6 +1,6 @@
-import { type ReadContext } from "../../core/drill.ts";
-import { type Target } from "../../core/target/target.ts";
-import { type Json } from "../../util/json.ts";
+import type { ReadContext } from "../../core/drill.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { Json } from "../../util/json.ts";
 import { seededRandom } from "../../util/random.ts";
 import { stepIds } from "./step-ids.ts";
 

@@ -1,5 +1,5 @@
-import { type Drill, type StepPlan } from "../../core/drill.ts";
-import { type MethodStep, type Playbook } from "../../core/playbook.ts";
+import type { Drill, StepPlan } from "../../core/drill.ts";
+import type { MethodStep, Playbook } from "../../core/playbook.ts";
 import { timeForSize } from "../../util/size.ts";
 import { maxHoldMs } from "./goal.ts";
 import { timeDose } from "./rise.ts";

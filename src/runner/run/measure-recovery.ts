@@ -1,14 +1,14 @@
 import { openIntents } from "../../core/records/open-intents.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { watchDeadlock } from "../down/deadlock.ts";
-import { type Baseline } from "../down/read.ts";
+import type { Baseline } from "../down/read.ts";
 import { reportStillDown } from "../down/still-down.ts";
 import { checkAfter, lastDataCheck } from "../finish.ts";
 import { awaitEnoughRequests } from "../guards/enough-requests.ts";
-import { type Measuring } from "../measuring/measuring.ts";
-import { type RunOptions } from "../run-options.ts";
+import type { Measuring } from "../measuring/measuring.ts";
+import type { RunOptions } from "../run-options.ts";
 import { listExcusedProbes, settleDown } from "../settle.ts";
-import { type StepContext } from "../steps/context.ts";
+import type { StepContext } from "../steps/context.ts";
 
 interface MethodEnd {
   readonly endedEarly: boolean;

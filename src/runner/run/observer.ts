@@ -2,15 +2,15 @@
 
 import type { RunEvent } from "../../core/records/event.ts";
 import type { SiteObserver } from "../../core/sites/context.ts";
-import { type Journal } from "../../journal/journal.ts";
-import { type Destinations } from "../../probes/service/find.ts";
-import { type Placement } from "../../probes/service/place.ts";
+import type { Journal } from "../../journal/journal.ts";
+import type { Destinations } from "../../probes/service/find.ts";
+import type { Placement } from "../../probes/service/place.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
 import type { MeasuringOptions } from "../measuring/measuring.ts";
-import { type RunOptions } from "../run-options.ts";
+import type { RunOptions } from "../run-options.ts";
 import type { ActiveRun } from "../state.ts";
-import { type StepContext, type StepObserver } from "../steps/context.ts";
-import { type FaultWatch } from "../watch/faults.ts";
+import type { StepContext, StepObserver } from "../steps/context.ts";
+import type { FaultWatch } from "../watch/faults.ts";
 import type { StopConditions } from "../watch/stop-conditions.ts";
 
 /** Called for every run, before its journal exists. Undefined if the run doesn't concern it. */

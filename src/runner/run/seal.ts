@@ -2,7 +2,7 @@ import { recordField } from "../../core/records/recorded.ts";
 import { type Journal, readJournal } from "../../journal/journal.ts";
 import { judge } from "../../measure/fold/fold.ts";
 import { appendIfPossible } from "../acts.ts";
-import { type Announcer } from "../announce.ts";
+import type { Announcer } from "../announce.ts";
 
 type Verdict = ReturnType<typeof judge>;
 

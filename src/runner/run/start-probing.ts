@@ -1,11 +1,11 @@
-import { type StepIntent } from "../../core/records/event.ts";
+import type { StepIntent } from "../../core/records/event.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
 import { keepProbingPods } from "../measuring/late-samples.ts";
 import { type Measuring, startMeasuring } from "../measuring/measuring.ts";
 import { placeServiceProbes } from "../measuring/service-probes.ts";
 import { watchNodeLeases } from "../node-leases/watch.ts";
-import { type Prepared } from "../prepare.ts";
-import { type StepContext } from "../steps/context.ts";
+import type { Prepared } from "../prepare.ts";
+import type { StepContext } from "../steps/context.ts";
 import { resolveSurroundings } from "../surroundings.ts";
 import type { RunHooks, RunReferee, StartedRun } from "./observer.ts";
 

@@ -1,7 +1,7 @@
 import { sleep } from "../../util/clock.ts";
 import { makeConcludeRecovery } from "../conclude.ts";
 import { holdBetween } from "../settle.ts";
-import { type StepContext } from "../steps/context.ts";
+import type { StepContext } from "../steps/context.ts";
 import { withWatcher } from "../steps/watched.ts";
 import { HURRIED_WAIT_MS } from "../undo/effect-gone.ts";
 import { watchFaults } from "../watch/faults.ts";

@@ -1,7 +1,7 @@
 // What the steps of a run share, and what each step is given.
 
 import type { CheckContext } from "../../core/assertion.ts";
-import { type BackupHistory, type Proof } from "../../core/drill.ts";
+import type { BackupHistory, Proof } from "../../core/drill.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";

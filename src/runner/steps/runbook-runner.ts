@@ -1,10 +1,10 @@
 // A "runbook" step is part of the grammar, but a feature plans and runs it.
 
-import { type StepPlan } from "../../core/drill.ts";
-import { type PlannedStep } from "../../core/plan.ts";
+import type { StepPlan } from "../../core/drill.ts";
+import type { PlannedStep } from "../../core/plan.ts";
 import type { StepOfKind } from "../../core/step-kinds.ts";
-import { type Target } from "../../core/target/target.ts";
-import { type ClusterView } from "../../core/target/view.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 import type { DeferredProof, StepContext, Turn } from "./context.ts";
 
 export type RunbookPlan = Pick<PlannedStep, keyof PlannedStep & `runbook${string}`>;

@@ -1,7 +1,7 @@
-import { type Playbook } from "../../core/playbook.ts";
-import { type SiteContext, type SiteObserver } from "../../core/sites/context.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import type { SiteContext, SiteObserver } from "../../core/sites/context.ts";
 import { siteTarget } from "../../core/sites/sites.ts";
-import { type Target } from "../../core/target/target.ts";
+import type { Target } from "../../core/target/target.ts";
 
 export function siteContext(
   { sites = [] }: Playbook,

@@ -1,6 +1,6 @@
 // The state that a dead runner left, and how a feature adds to it.
 
-import { type RunEvent } from "../../core/records/event.ts";
+import type { RunEvent } from "../../core/records/event.ts";
 import type { Text } from "../../text/say.ts";
 
 export interface Aftermath {

@@ -1,4 +1,4 @@
-import { type RunEvent } from "../../core/records/event.ts";
+import type { RunEvent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { atSite, listClusters } from "../../core/sites/sites.ts";
@@ -9,7 +9,7 @@ import { deadline } from "../../util/clock.ts";
 import { type ActContext, appendIfPossible, performOpsWithRetries } from "../acts.ts";
 import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
 import { findRunStarted, type Recovery } from "./recovery.ts";
-import { type RecoverOptions } from "./sweep.ts";
+import type { RecoverOptions } from "./sweep.ts";
 import { disarm, uncleanedIntents, undoTimerId } from "./undo.ts";
 
 /** A node that was off takes up to three minutes until it is ready. */

@@ -1,7 +1,7 @@
 // A killed run's ledger probes leave their rows in the team's databases.
 import type { RunEvent } from "../../core/records/event.ts";
 import { featureRecoveryHooks } from "../../features/joined/recovery-hooks.ts";
-import { type Message } from "../../text/say.ts";
+import type { Message } from "../../text/say.ts";
 
 /** From the journal alone. */
 export function describeLeftRows(events: readonly RunEvent[]): readonly Message[] {

@@ -1,17 +1,12 @@
 // The recovery of a dead runner's run, and how a feature takes part in it.
 
-import {
-  type ProbeRow,
-  type RunEvent,
-  type RunStarted,
-  type StepIntent,
-} from "../../core/records/event.ts";
-import { type Target } from "../../core/target/target.ts";
-import { type Journal } from "../../journal/journal.ts";
-import { type Message, type Text } from "../../text/say.ts";
-import { type ActContext } from "../acts.ts";
-import { type ActiveRun } from "../state.ts";
-import { type RecoverOptions } from "./sweep.ts";
+import type { ProbeRow, RunEvent, RunStarted, StepIntent } from "../../core/records/event.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { Journal } from "../../journal/journal.ts";
+import type { Message, Text } from "../../text/say.ts";
+import type { ActContext } from "../acts.ts";
+import type { ActiveRun } from "../state.ts";
+import type { RecoverOptions } from "./sweep.ts";
 
 export interface Recovery {
   readonly run: ActiveRun;

@@ -1,5 +1,5 @@
-import { type StepIntent } from "../../core/records/event.ts";
-import { type StepContext } from "../steps/context.ts";
+import type { StepIntent } from "../../core/records/event.ts";
+import type { StepContext } from "../steps/context.ts";
 import { endKeyPhase } from "../steps/key-phase.ts";
 import { repeatPostponedProofs, unblockUndos, undoStep } from "./undo.ts";
 

@@ -6,10 +6,10 @@ import { fitToTarget, SHIPPED_PLAYBOOKS } from "../../../src/app/playbooks/load-
 import { loadRegistry } from "../../../src/app/registry.ts";
 import { workloadsAvailable } from "../../../src/assertions/workloads-available.ts";
 import { canaryPodSpec } from "../../../src/core/kube/canaries.ts";
-import { type KubeClient } from "../../../src/core/kube/client.ts";
-import { type Node, type Pod, type Workload } from "../../../src/core/kube/objects.ts";
+import type { KubeClient } from "../../../src/core/kube/client.ts";
+import type { Node, Pod, Workload } from "../../../src/core/kube/objects.ts";
 import { checkWatchCaches } from "../../../src/core/kube/watch-fresh.ts";
-import { type Playbook } from "../../../src/core/playbook.ts";
+import type { Playbook } from "../../../src/core/playbook.ts";
 import { SAMPLE } from "../../../src/core/probe.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
 import { workloadReadyProber } from "../../../src/probes/probers/workload-ready.ts";

@@ -1,4 +1,4 @@
-import { type ObserveRun, type RunHooks, type StartedRun } from "../../../runner/run/observer.ts";
+import type { ObserveRun, RunHooks, StartedRun } from "../../../runner/run/observer.ts";
 import { followRunAlarms, type RunAlarms } from "../runner/run-alarms.ts";
 
 export const runObservers: readonly ObserveRun[] = [() => ({ start: observeAlarms })];

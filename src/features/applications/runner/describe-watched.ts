@@ -1,8 +1,8 @@
 import { recordField } from "../../../core/records/recorded.ts";
-import { type WatchedWorkload } from "../../../probes/service/application.ts";
-import { type Placement } from "../../../probes/service/place.ts";
+import type { WatchedWorkload } from "../../../probes/service/application.ts";
+import type { Placement } from "../../../probes/service/place.ts";
 import { say } from "../../../text/say.ts";
-import { type WorkloadWatched } from "../core/records.ts";
+import type { WorkloadWatched } from "../core/records.ts";
 
 export function describeWatched(
   { traits, subjects, objection, isBystander }: WatchedWorkload,

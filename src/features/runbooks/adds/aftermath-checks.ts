@@ -1,5 +1,5 @@
-import { type RunEvent } from "../../../core/records/event.ts";
-import { type Aftermath, type AftermathCheck } from "../../../runner/undo/aftermath.ts";
+import type { RunEvent } from "../../../core/records/event.ts";
+import type { Aftermath, AftermathCheck } from "../../../runner/undo/aftermath.ts";
 
 export const aftermathChecks: readonly AftermathCheck[] = [{ findUnfinished: assessRunbook }];
 

@@ -1,6 +1,6 @@
 import { listClusters } from "../../../core/sites/sites.ts";
-import { type ActContext } from "../../../runner/acts.ts";
-import { type Recovery, type RecoveryHooks } from "../../../runner/undo/recovery.ts";
+import type { ActContext } from "../../../runner/acts.ts";
+import type { Recovery, RecoveryHooks } from "../../../runner/undo/recovery.ts";
 import { endBlocks } from "../run-block.ts";
 import { noteWeakSpots } from "../runner/weak-spots.ts";
 

@@ -1,9 +1,5 @@
-import { type RunEvent } from "../../../core/records/event.ts";
-import {
-  type Aftermath,
-  type AftermathCheck,
-  type SafetyReading,
-} from "../../../runner/undo/aftermath.ts";
+import type { RunEvent } from "../../../core/records/event.ts";
+import type { Aftermath, AftermathCheck, SafetyReading } from "../../../runner/undo/aftermath.ts";
 import { messageText } from "../../../text/say.ts";
 import { isSwitchUnfinished, lastFencedSite } from "../runner/progress.ts";
 

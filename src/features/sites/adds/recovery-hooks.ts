@@ -1,5 +1,5 @@
-import { type Journal } from "../../../journal/journal.ts";
-import { type Recovery, type RecoveryHooks } from "../../../runner/undo/recovery.ts";
+import type { Journal } from "../../../journal/journal.ts";
+import type { Recovery, RecoveryHooks } from "../../../runner/undo/recovery.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { adviseDroppingRows } from "../../databases/runner/advise-dropping-rows.ts";
 import { SITE_LEDGER } from "../core/records.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { FULL_REGISTRY, playbookWith, rulings } from "../../../../test/support/guarded.ts";
 import { memoryTarget } from "../../../../test/support/memory-target.ts";
 import { saying } from "../../../../test/support/message-values.ts";
-import { type Target } from "../../../core/target/target.ts";
+import type { Target } from "../../../core/target/target.ts";
 import {
   checkSiteCapabilities,
   checkSitePermissions,

@@ -1,8 +1,8 @@
 // Gives a run on two sites its referee, and checks at the end which site accepts writes.
 
 import { listClusters } from "../../../core/sites/sites.ts";
-import { type RunHooks, type RunObserver, type StartedRun } from "../../../runner/run/observer.ts";
-import { type RunOptions } from "../../../runner/run-options.ts";
+import type { RunHooks, RunObserver, StartedRun } from "../../../runner/run/observer.ts";
+import type { RunOptions } from "../../../runner/run-options.ts";
 import { resolveSurroundings } from "../../../runner/surroundings.ts";
 import { listCustomers } from "./customers.ts";
 import { findEarlierSwitch } from "./earlier.ts";

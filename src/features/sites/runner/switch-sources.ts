@@ -1,5 +1,5 @@
-import { type Playbook } from "../../../core/playbook.ts";
-import { type Journal } from "../../../journal/journal.ts";
+import type { Playbook } from "../../../core/playbook.ts";
+import type { Journal } from "../../../journal/journal.ts";
 import { openBook } from "../probes/book.ts";
 import { logAnswers } from "./answers.ts";
 

@@ -1,6 +1,6 @@
-import { type StepIntent } from "../../../core/records/event.ts";
+import type { StepIntent } from "../../../core/records/event.ts";
 import { recordField } from "../../../core/records/recorded.ts";
-import { type SiteObserver } from "../../../core/sites/context.ts";
+import type { SiteObserver } from "../../../core/sites/context.ts";
 import { appendIfPossible } from "../../../runner/acts.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { otherSite } from "./steps.ts";

@@ -1,9 +1,9 @@
-import { type SiteObserver } from "../../../core/sites/context.ts";
-import { type Live } from "../../../runner/live.ts";
+import type { SiteObserver } from "../../../core/sites/context.ts";
+import type { Live } from "../../../runner/live.ts";
 import { neededProbes } from "../../../runner/settle.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { type SiteRole } from "../core/records.ts";
+import type { SiteRole } from "../core/records.ts";
 import { otherSite } from "./steps.ts";
 import type { SwitchSources } from "./switch-sources.ts";
 
