@@ -53,6 +53,9 @@ export interface KubeAccess extends Pick<Permission, "on" | "namespace" | "name"
 /** Placeholder for the canary namespace: the run's own, or the one that the playbook names. */
 export const CANARY_NAMESPACE = "(canaries)";
 
+/** Begins the name of a namespace that holds a copy during one run. */
+export const SCRATCH_PREFIX = "firedrill-copy-";
+
 /** Default namespace of probing pods. It is fixed so that roles need not allow pods everywhere. */
 export const PROBES_NAMESPACE = "firedrill-probes";
 

@@ -9,6 +9,7 @@ import {
   type Permission,
   PROBES_NAMESPACE,
   type ReasonedAccess,
+  SCRATCH_PREFIX,
 } from "../../core/kube/permission.ts";
 import { canaryCleanup } from "../../core/operations/builders.ts";
 import { opPermissions } from "../../core/operations/index.ts";
@@ -22,7 +23,6 @@ import {
 import { recordField } from "../../core/records/recorded.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
-import { SCRATCH_PREFIX } from "../../features/backups/core/velero.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { GuardFinding } from "./finding.ts";

@@ -4,14 +4,13 @@
 import { createError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { KubeObject, LabelSelector } from "../../../core/kube/objects.ts";
+import { SCRATCH_PREFIX } from "../../../core/kube/permission.ts";
 import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
 
 export const VELERO_ADDRESS = /^velero:\/\/(schedule\/)?([a-z0-9][a-z0-9.-]*)$/;
-
-export const SCRATCH_PREFIX = "firedrill-copy-";
 
 export const RESTORE_LABEL = "velero.io/restore-name";
 export const SCHEDULE_LABEL = "velero.io/schedule-name";

@@ -1,8 +1,8 @@
+import { SITE_LEDGER } from "../../../core/sites/spec.ts";
 import type { Journal } from "../../../journal/journal.ts";
 import type { Recovery, RecoveryHooks } from "../../../runner/undo/recovery.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { adviseDroppingRows } from "../../databases/runner/advise-dropping-rows.ts";
-import { SITE_LEDGER } from "../core/records.ts";
 import { describeIdleSlots, describeLeftTables } from "../runner/aftermath.ts";
 import { lastFencedSite } from "../runner/progress.ts";
 import { checkWriters, type SiteAccess, whyKeepCut } from "../runner/writers.ts";

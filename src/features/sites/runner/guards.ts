@@ -4,6 +4,7 @@ import type { Playbook, Registry } from "../../../core/playbook.ts";
 import type { ProbeSpec } from "../../../core/probe.ts";
 import { recordField } from "../../../core/records/recorded.ts";
 import { siteTarget } from "../../../core/sites/sites.ts";
+import { SITE_LEDGER } from "../../../core/sites/spec.ts";
 import { STEP_KINDS } from "../../../core/step-kinds.ts";
 import type { Target } from "../../../core/target/target.ts";
 import type { GuardFinding } from "../../../runner/guards/finding.ts";

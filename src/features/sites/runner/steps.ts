@@ -1,7 +1,8 @@
 // The part that each step of a method plays in a switch.
+
 import type { MethodStep, Playbook, Registry } from "../../../core/playbook.ts";
 import type { SiteEffect } from "../../../core/records/site-effect.ts";
-import { SITE_LEDGER } from "../core/records.ts";
+import { SITE_LEDGER } from "../../../core/sites/spec.ts";
 import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
 
 export interface SiteStep extends SiteEffect {

@@ -4,13 +4,14 @@ import type { PersistentVolume } from "../../../../core/data/persistent-volume.t
 import { createError } from "../../../../core/errors.ts";
 import { type KubeClient, STEP_LABEL } from "../../../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../../../core/kube/objects.ts";
+import { SCRATCH_PREFIX } from "../../../../core/kube/permission.ts";
 import { listIfServed } from "../../../../core/kube/status.ts";
 import { deleteNamespace } from "../../../../operations/kube/namespace.ts";
 import { unlessRefused } from "../../../../operations/kube/residue/webhooks.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, sleep } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
-import { hasEnded, RESTORE_LABEL, SCRATCH_PREFIX, type VeleroJob } from "../../core/velero.ts";
+import { hasEnded, RESTORE_LABEL, type VeleroJob } from "../../core/velero.ts";
 import { copyName } from "../scratch.ts";
 import { removeFence } from "./fence.ts";
 
