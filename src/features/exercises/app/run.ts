@@ -32,7 +32,7 @@ import { operatingSystem } from "../../../util/os/index.ts";
 import { shellWords } from "../../../util/shell-words.ts";
 import { version } from "../../../util/version.ts";
 import { predictionWatcher } from "../../predictions/app/watch-predictions.ts";
-import { refusePeopleInFleet } from "../../runbooks/app/people.ts";
+import { refusePeopleInFleet } from "../../runbooks/app/refuse-people-in-fleet.ts";
 import { drillsLeft, type ExerciseCheck } from "../core/records/exercise.ts";
 import {
   previousExercise,

@@ -16,7 +16,7 @@ import { freshSeed } from "../../../util/random.ts";
 import { listObjects } from "../../buckets/clients/objects.ts";
 import { openStore } from "../../buckets/clients/open-store.ts";
 import { resolveDrill } from "../../exercises/runner/resolve-drill.ts";
-import { refusePeopleInFleet } from "../../runbooks/app/people.ts";
+import { refusePeopleInFleet } from "../../runbooks/app/refuse-people-in-fleet.ts";
 import type { FleetCluster } from "../clusters.ts";
 import { fetchCredentials, profileText } from "../credentials.ts";
 import { resolveSettings } from "../settings.ts";

@@ -31,7 +31,7 @@ import { planExercise } from "../../exercises/app/plan.ts";
 import { runExercise } from "../../exercises/app/run.ts";
 import type { SavedExercise } from "../../exercises/app/saved-exercise.ts";
 import type { Attempt } from "../../offsite/core/records/bucket-records.ts";
-import { refusePeopleInFleet } from "../../runbooks/app/people.ts";
+import { refusePeopleInFleet } from "../../runbooks/app/refuse-people-in-fleet.ts";
 import type { FleetCluster } from "../clusters.ts";
 import { OPERATOR_KEY, PLAN_FILE } from "../credentials.ts";
 import { resolveSettings } from "../settings.ts";

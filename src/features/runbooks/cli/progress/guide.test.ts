@@ -11,7 +11,7 @@ import { plainProgress } from "../../../../report/progress/plain.ts";
 import { openActive, thisProcess } from "../../../../runner/state.ts";
 import { ENGLISH } from "../../../../text/say.ts";
 import { sendReply } from "../../app/participate.ts";
-import { refusePeopleInFleet } from "../../app/people.ts";
+import { refusePeopleInFleet } from "../../app/refuse-people-in-fleet.ts";
 import { openInbox } from "../../runner/inbox.ts";
 import { guideRunbooks } from "./guide.ts";
 
