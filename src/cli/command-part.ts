@@ -1,6 +1,7 @@
 import type { Io } from "../app/io.ts";
 import type { Permission } from "../core/kube/permission.ts";
 import type { ActiveRun } from "../runner/state.ts";
+import type { SafetyReading } from "../runner/undo/aftermath.ts";
 import type { Command, OptionHelp } from "./command.ts";
 
 /** What a feature supplies to the core's commands. Help loads these, so they import lazily. */
@@ -11,6 +12,12 @@ export interface CommandPart {
   readonly reader?: ClusterReader;
   /** For `status`: what a run with a live runner is doing or waiting for. */
   readonly readActivity?: (run: ActiveRun) => Promise<RunActivity>;
+  /** For `status`: reads what a dead runner changed. Null if unreadable, or not this feature's. */
+  readonly readSafety?: (
+    io: Io,
+    run: ActiveRun,
+    signal: AbortSignal,
+  ) => Promise<SafetyReading | null>;
   /** Runs a command that works on folders against the bucket at `url`. Returns its exit code. */
   readonly runOnBucket?: (
     command: Command,

@@ -11,7 +11,6 @@ import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/ta
 import type { ListedTarget, TargetName } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
-import { readSwitch } from "../../features/sites/app/read-switch.ts";
 import { plainText } from "../../report/html/escape.ts";
 import {
   type LeftDown,
@@ -21,7 +20,7 @@ import {
 } from "../../runner/down/remembered.ts";
 import { findResidue, readCluster } from "../../runner/recheck.ts";
 import { type ActiveRun, isRunnerAlive, listActive, lockHolder } from "../../runner/state.ts";
-import { Aftermath } from "../../runner/undo/aftermath.ts";
+import { Aftermath, type SafetyReading } from "../../runner/undo/aftermath.ts";
 import { assessDeadRun } from "../../runner/undo/dead-run.ts";
 import { requireType, targetText, targetTypes, withSites } from "../../targets/index.ts";
 import { abbreviateList } from "../../text/lists.ts";
@@ -220,11 +219,23 @@ async function runStatus(
     INSPECT_TIMEOUT_MS,
     io.interrupted,
   );
-  const writers = await readSwitch(io, active, budget.signal);
+  const reading = await readSafety(io, active, budget.signal);
   return {
     ...listed,
-    ...assessDeadRun(active.isExercise === true ? (drill ?? active) : active, now, writers),
+    ...assessDeadRun(active.isExercise === true ? (drill ?? active) : active, now, reading),
   };
+}
+
+async function readSafety(
+  io: Io,
+  active: ActiveRun,
+  signal: AbortSignal,
+): Promise<SafetyReading | null> {
+  for (const part of featureCommandParts) {
+    const reading = (await part.readSafety?.(io, active, signal)) ?? null;
+    if (reading !== null) return reading;
+  }
+  return null;
 }
 
 async function readTargetStatus(
