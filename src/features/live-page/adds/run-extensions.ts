@@ -14,7 +14,7 @@ export const runExtensions: readonly RunExtension[] = [
     groups: { Output: ["web"] },
     watch: async (io, options, language) => {
       if (!options.on("web")) return null;
-      const { openLivePage } = await import("../cli/open-live-page.ts");
+      const { openLivePage } = await import("../app/live-page.ts");
       return openLivePage(io, {
         language,
         operator: options.text("operator") ?? io.user,
