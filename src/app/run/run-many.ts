@@ -9,7 +9,6 @@ import type { Target } from "../../core/target/target.ts";
 import type { TargetOverrides } from "../../core/target/target-type.ts";
 import type { CountersignedPlan } from "../../evidence/approval/countersign.ts";
 import { featureRunPreparers } from "../../features/joined/run-preparers.ts";
-import { predictionWatcher } from "../../features/predictions/app/watch-predictions.ts";
 import { preloadProbes } from "../../probes/client.ts";
 import type { Progress } from "../../report/progress/progress.ts";
 import { needsApproval } from "../../runner/guards/approval-guards.ts";
@@ -355,7 +354,8 @@ async function runOnce(
       seed,
       approvedPlan: expectedDigest(options),
       savedPlan: saved?.plan,
-      watchSteps: await predictionWatcher(saved?.plan),
+      watchSteps:
+        saved && (await (await import("../plan/plan-watcher.ts")).planWatcher(saved.plan)),
       isRehearsalCommand: options.isRehearsalCommand,
       approval: await judgeApproval(io, target, options.approval ?? null),
       repeat: repeat > 1 ? { index, of: repeat } : null,

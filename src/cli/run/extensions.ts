@@ -1,10 +1,11 @@
 // Combines what the features add to `firedrill run`.
 
 import type { Io } from "../../app/io.ts";
+import type { CommandWatcher } from "../../app/run/command-watcher.ts";
 import { featureRunExtensions } from "../../features/joined/run-extensions.ts";
 import type { Language } from "../../text/say.ts";
 import type { CommandHelp, ParsedOptions } from "../command.ts";
-import type { CommandWatcher, RunsJudge } from "./run-extension.ts";
+import type { RunsJudge } from "./run-extension.ts";
 
 export const JUDGE_FLAGS: readonly string[] = featureRunExtensions.flatMap(
   ({ judge }) => judge?.flags ?? [],

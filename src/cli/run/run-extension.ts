@@ -1,5 +1,6 @@
 import type { Display } from "../../app/display.ts";
 import type { Io } from "../../app/io.ts";
+import type { CommandWatcher } from "../../app/run/command-watcher.ts";
 import type { RunDone } from "../../app/run/run-many.ts";
 import type { Language } from "../../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "../command.ts";
@@ -33,15 +34,3 @@ export type RunsJudge = (
   display: Display,
   reportsDir: string,
 ) => Promise<number>;
-
-/** What the command can end with. The feature that runs suites merges in its own result. */
-export interface RunEndings {
-  readonly playbooks: readonly RunDone[];
-}
-
-export interface CommandWatcher extends AsyncDisposable {
-  /** Run with this, so that the watcher can also stop the command before and between runs. */
-  readonly io: Io;
-  /** Sets what the watcher shows when it is disposed. */
-  readonly show: (result: RunEndings[keyof RunEndings]) => void;
-}

@@ -4,6 +4,7 @@ import { hostname } from "node:os";
 import { basename, join } from "node:path";
 import type { Display } from "../../../app/display.ts";
 import { emit, type Io } from "../../../app/io.ts";
+import { planWatcher } from "../../../app/plan/plan-watcher.ts";
 import { hasRunbook, requireBlindable } from "../../../app/playbooks/people.ts";
 import { tryRecoverRun } from "../../../app/recover/recover-run.ts";
 import { loadRegistry } from "../../../app/registry.ts";
@@ -31,7 +32,6 @@ import { makeFolder } from "../../../util/files/make-folder.ts";
 import { operatingSystem } from "../../../util/os/index.ts";
 import { shellWords } from "../../../util/shell-words.ts";
 import { version } from "../../../util/version.ts";
-import { predictionWatcher } from "../../predictions/app/watch-predictions.ts";
 import { refusePeopleInFleet } from "../../runbooks/app/refuse-people-in-fleet.ts";
 import { drillsLeft, type ExerciseCheck } from "../core/records/exercise.ts";
 import {
@@ -349,7 +349,7 @@ async function runDrill(
       approvedPlan: digest,
       approval,
       exercise: { part: { id, drill, ...computeDigests(exercise) }, planned, onStop },
-      watchSteps: await predictionWatcher(planned),
+      watchSteps: await planWatcher(planned),
       repeat: null,
       isBlind: session.options.blind,
       shell: io,

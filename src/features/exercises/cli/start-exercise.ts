@@ -15,7 +15,7 @@ import type { SavedExercise } from "../app/saved-exercise.ts";
 import { printExercise } from "./print.ts";
 import { exerciseDisplay } from "./progress/exercise-display.ts";
 
-declare module "../../../cli/run/run-extension.ts" {
+declare module "../../../app/run/command-watcher.ts" {
   interface RunEndings {
     readonly exercise: ExerciseResult;
   }

@@ -1,8 +1,8 @@
 // Starts the live page for this process's runs, and hands it their reports at the end.
 
 import { emit, type Io } from "../../../app/io.ts";
+import type { CommandWatcher } from "../../../app/run/command-watcher.ts";
 import type { RunDone } from "../../../app/run/run-many.ts";
-import type { CommandWatcher } from "../../../cli/run/run-extension.ts";
 import { createError, errorText } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { RunAborted } from "../../../runner/abort.ts";

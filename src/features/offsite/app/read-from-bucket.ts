@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import type { Io, Sink } from "../../../app/io.ts";
+import type { FolderWork } from "../../../app/report-store.ts";
 import type { PullFilter } from "../../../core/bucket-use.ts";
 import { createError, FiredrillError } from "../../../core/errors.ts";
 import { ledgerFile } from "../../../journal/ledger.ts";
@@ -12,8 +13,6 @@ import { type Bucket } from "../../buckets/clients/bucket.ts";
 import { clusterPage } from "../core/records/bucket-records.ts";
 import { pullReports, pushChanges } from "../pull.ts";
 import { readClusterSchedule } from "../status.ts";
-
-type FolderWork<T> = (io: Io, dir: string) => Promise<T>;
 
 /** Runs `work` on a local copy of the bucket, then uploads its changes. */
 export async function readFromBucket<T>(

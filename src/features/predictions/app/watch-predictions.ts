@@ -2,8 +2,8 @@ import type { Plan } from "../../../core/plan.ts";
 import type { RunOptions } from "../../../runner/run-options.ts";
 
 /** Undefined, and nothing is loaded, unless the plan has a prediction. */
-export async function predictionWatcher(plan: Plan | undefined): Promise<RunOptions["watchSteps"]> {
-  if (plan?.steps.some(({ prediction }) => prediction !== undefined) !== true) return undefined;
+export async function predictionWatcher(plan: Plan): Promise<RunOptions["watchSteps"]> {
+  if (!plan.steps.some(({ prediction }) => prediction !== undefined)) return undefined;
   const { watchPredictions } = await import("../watch-drill.ts");
   return (run) => watchPredictions(plan, run);
 }
