@@ -42,5 +42,3 @@ export function requireType({ type, name }: TargetName): TargetType {
     say`use the version of Firedrill that recorded this target`,
   );
 }
-
-export { parseSites, withSites } from "../core/sites/site-names.ts";

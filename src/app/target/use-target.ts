@@ -3,10 +3,11 @@
 
 import { createError } from "../../core/errors.ts";
 import type { TargetSpec } from "../../core/playbook.ts";
+import { parseSites } from "../../core/sites/site-names.ts";
 import { SITES_TYPE } from "../../core/sites/sites.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
-import { findType, parseSites, targetText, targetTypes } from "../../targets/index.ts";
+import { findType, targetText, targetTypes } from "../../targets/index.ts";
 import { say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
