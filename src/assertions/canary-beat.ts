@@ -12,7 +12,7 @@ import { say } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
 import { deadline, monoMs, sleep } from "../util/clock.ts";
 import { combineDisposables } from "../util/combine-disposables.ts";
-import { holdsWithin } from "../util/holds-within.ts";
+import { holdsWithin } from "../util/poll.ts";
 
 const NAME = "firedrill-watch-beat";
 const BEAT_EVERY_MS = 1000;

@@ -8,7 +8,7 @@ import type {
 } from "../core/kube/objects.ts";
 import { monoMs } from "../util/clock.ts";
 import { combineDisposables } from "../util/combine-disposables.ts";
-import { holdsWithin } from "../util/holds-within.ts";
+import { holdsWithin } from "../util/poll.ts";
 import type { BudgetTracker, Feed } from "./budget/tracker.ts";
 import { type WatchedTime, watchedTime } from "./watched-time.ts";
 

@@ -11,7 +11,7 @@ import { say, type Text } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
-import { holdsWithin } from "../util/holds-within.ts";
+import { holdsWithin } from "../util/poll.ts";
 import { randomHex } from "../util/random.ts";
 import { withKube } from "./kube-read.ts";
 

@@ -23,6 +23,7 @@ import {
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
+import { waitWhile } from "../util/poll.ts";
 import { CONFIRM_MS, listServiceLimits, MAX_ONSET_MS, UNDO_LEAD_MS } from "./plan/goal.ts";
 import { neededProbes } from "./settle.ts";
 import type { StepContext } from "./steps/context.ts";
@@ -152,7 +153,10 @@ async function confirmRecovery(
     isSteady([], fault, readEvidence(context), journal.nowMs());
   const isOpen = (): boolean => !clients.some(hasFailed) && !isConfirmed();
   const wait = async (): Promise<void> => {
-    while (journal.nowMs() < untilMs && isOpen()) await sleep(JUDGE.everyMs, signal);
+    await waitWhile(() => journal.nowMs() < untilMs && isOpen(), {
+      everyMs: JUDGE.everyMs,
+      signal,
+    });
   };
   if (isOpen()) await context.faults.during(context.open, wait, signal);
 }
@@ -170,8 +174,10 @@ export async function letProbesCatchUp(
     (watch.injectedMs() ?? 0) + Math.min(...open.map(({ deadlineMs }) => deadlineMs));
   const untilMs = Math.min(journal.nowMs() + CATCH_UP_MS, timerAtMs - UNDO_LEAD_MS);
   const isDown = (probe: string): boolean => live.goodSinceMs(probe, journal.nowMs()) === null;
-  while (journal.nowMs() < untilMs && [...neededProbes(playbook)].some(isDown))
-    await sleep(POLL_MS, signal);
+  await waitWhile(() => journal.nowMs() < untilMs && [...neededProbes(playbook)].some(isDown), {
+    everyMs: POLL_MS,
+    signal,
+  });
 }
 
 /** The end of the run, or the first timer of any fault that is in. */

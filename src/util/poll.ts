@@ -1,4 +1,7 @@
-import { sleep } from "./clock.ts";
+// Waiting for a condition. Repeating a failed read is in core/patient-read.ts.
+
+import { say } from "../text/say.ts";
+import { deadline, sleep } from "./clock.ts";
 
 export interface PollOptions {
   /** Pause between checks, in milliseconds. */
@@ -14,10 +17,52 @@ export async function poll<T>(
   check: (signal: AbortSignal) => Promise<T | undefined>,
   options: PollOptions,
 ): Promise<T> {
+  return pollAtLeastOnce(async (signal) => {
+    signal.throwIfAborted();
+    return check(signal);
+  }, options);
+}
+
+/** Like `poll`, but an abort ends only a pause, so an answer that is ready still counts. */
+export async function pollAtLeastOnce<T>(
+  check: (signal: AbortSignal) => Promise<T | undefined>,
+  { everyMs, signal }: PollOptions,
+): Promise<T> {
   for (;;) {
-    options.signal.throwIfAborted();
-    const found = await check(options.signal);
+    const found = await check(signal);
     if (found !== undefined) return found;
-    await sleep(options.everyMs, options.signal);
+    await sleep(everyMs, signal);
+  }
+}
+
+/** Returns once `condition` is false. An abort throws only if there is something to wait for. */
+export async function waitWhile(
+  condition: () => boolean | Promise<boolean>,
+  options: PollOptions,
+): Promise<void> {
+  await pollAtLeastOnce(async () => ((await condition()) ? undefined : true), options);
+}
+
+const IN_MEMORY_EVERY_MS = 20;
+
+/**
+ * Waits up to `ms` for `condition`, and returns whether it became true. Throws only if `signal`
+ * aborts.
+ */
+export async function holdsWithin(
+  ms: number,
+  condition: () => boolean,
+  signal: AbortSignal,
+): Promise<boolean> {
+  using limit = deadline(say`waiting`, ms, signal);
+  try {
+    return await poll(async () => condition() || undefined, {
+      everyMs: IN_MEMORY_EVERY_MS,
+      signal: limit.signal,
+    });
+  } catch (error) {
+    signal.throwIfAborted();
+    if (limit.expired()) return condition();
+    throw error;
   }
 }

@@ -3,7 +3,8 @@ import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type ActiveRun, isRunnerAlive, listActive, requestStop } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
-import { deadline, sleep } from "../../util/clock.ts";
+import { deadline } from "../../util/clock.ts";
+import { waitWhile } from "../../util/poll.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import { expectPositionals } from "../parse-flags.ts";
 
@@ -70,7 +71,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   if (!options.on("wait")) return EXIT.passed;
   using budget = deadline(say`waiting for the drills to end`, WAIT_BUDGET_MS, io.interrupted);
-  while (chosen.some((active) => isRunnerAlive(io.home, active))) await sleep(100, budget.signal);
+  await waitWhile(() => chosen.some((active) => isRunnerAlive(io.home, active)), {
+    everyMs: 100,
+    signal: budget.signal,
+  });
   io.stdout.write("ended\n");
   return EXIT.passed;
 }

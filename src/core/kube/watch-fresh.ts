@@ -9,7 +9,7 @@ import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import { combineDisposables } from "../../util/combine-disposables.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { holdsWithin } from "../../util/holds-within.ts";
+import { holdsWithin } from "../../util/poll.ts";
 import { randomHex } from "../../util/random.ts";
 import { errorText, FiredrillError } from "../errors.ts";
 import { type FromMessage, recordField } from "../records/recorded.ts";

@@ -5,9 +5,9 @@ import type { KubeObject, OwnerReference, Pod } from "../../core/kube/objects.ts
 import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { say, type Text } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
-import { sleep } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { parseJson } from "../../util/json.ts";
+import { pollAtLeastOnce } from "../../util/poll.ts";
 import type { FleetCluster } from "./clusters.ts";
 import { CALL, retryDuringOutage } from "./management.ts";
 
@@ -104,31 +104,36 @@ export async function runWave(
     },
   );
   const stuck = new Map<string, string>();
-  for (let clusters = jobClusters(wanted); ; await sleep(POLL_EVERY_MS, signal)) {
-    const job = await retryDuringOutage(
-      () => kube.get<KubeObject>("jobs", name, where, signal),
-      signal,
-    );
-    if (job === null)
-      return { state: "stopped", why: say`the Job ${name} was deleted`, clusters, stuck };
-    clusters = jobClusters(job);
-    const ended = jobOutcome(job);
-    if (ended !== null) return { ...ended, clusters, stuck };
-    const pending = {
-      ...where,
-      labelSelector: `batch.kubernetes.io/job-name=${name}`,
-      fieldSelector: "status.phase=Pending",
-    };
-    // This only explains a stuck pod, and the next poll tries again.
-    const pods = await orUnknown(kube.list<Pod>("pods", pending, signal));
-    for (const pod of pods?.items ?? []) {
-      const [cluster, why] = [
-        clusters[Number(pod.metadata.annotations?.[INDEX_ANNOTATION])],
-        pendingReason(pod),
-      ];
-      if (cluster !== undefined && why !== null) stuck.set(cluster.name, why);
-    }
-  }
+  let clusters = jobClusters(wanted);
+  return pollAtLeastOnce(
+    async () => {
+      const job = await retryDuringOutage(
+        () => kube.get<KubeObject>("jobs", name, where, signal),
+        signal,
+      );
+      if (job === null)
+        return { state: "stopped", why: say`the Job ${name} was deleted`, clusters, stuck };
+      clusters = jobClusters(job);
+      const ended = jobOutcome(job);
+      if (ended !== null) return { ...ended, clusters, stuck };
+      const pending = {
+        ...where,
+        labelSelector: `batch.kubernetes.io/job-name=${name}`,
+        fieldSelector: "status.phase=Pending",
+      };
+      // This only explains a stuck pod, and the next poll tries again.
+      const pods = await orUnknown(kube.list<Pod>("pods", pending, signal));
+      for (const pod of pods?.items ?? []) {
+        const [cluster, why] = [
+          clusters[Number(pod.metadata.annotations?.[INDEX_ANNOTATION])],
+          pendingReason(pod),
+        ];
+        if (cluster !== undefined && why !== null) stuck.set(cluster.name, why);
+      }
+      return undefined;
+    },
+    { everyMs: POLL_EVERY_MS, signal },
+  );
 }
 
 function jobOutcome(job: KubeObject): Pick<WaveEnd, "state" | "why"> | null {

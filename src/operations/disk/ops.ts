@@ -17,8 +17,8 @@ import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { every, monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { holdsWithin } from "../../util/holds-within.ts";
 import { reportProgress } from "../../util/op-progress.ts";
+import { holdsWithin, pollAtLeastOnce } from "../../util/poll.ts";
 import { needsNothing, type OpTable } from "../op-table.ts";
 import { type EndLease, keepLease } from "./lease.ts";
 import { callOnDisk, RELEASE, type RunScript } from "./scripts.ts";
@@ -126,13 +126,20 @@ export function diskOps(
         const startedMs = monoMs();
         const pid = filled.get(tag);
         if (pid === undefined) return null;
-        for (; ; await sleep(250, signal)) {
-          const now = findMember(await retryRead(() => context.readState(signal), signal), member);
-          const afterMs = Math.round(monoMs() - startedMs);
-          if (now?.answers === true && now.believesLeader !== null)
-            return now.pid === pid ? null : { afterMs };
-          if (afterMs > withinMs) return { afterMs: null };
-        }
+        return pollAtLeastOnce(
+          async () => {
+            const now = findMember(
+              await retryRead(() => context.readState(signal), signal),
+              member,
+            );
+            const afterMs = Math.round(monoMs() - startedMs);
+            if (now?.answers === true && now.believesLeader !== null)
+              return now.pid === pid ? null : { afterMs };
+            if (afterMs > withinMs) return { afterMs: null };
+            return undefined;
+          },
+          { everyMs: 250, signal },
+        );
       },
       describe: ({ member, withinMs }) =>
         `wait up to ${formatDuration(withinMs)} for ${member} to come back by itself`,

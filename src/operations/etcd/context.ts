@@ -12,8 +12,9 @@ import type { Op } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
-import { deadline, sleep } from "../../util/clock.ts";
+import { deadline } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
+import { poll } from "../../util/poll.ts";
 
 export interface EtcdOpContext {
   readonly clients: EtcdClients;
@@ -105,18 +106,19 @@ export async function retrying<T>(
   using limit = deadline(what, OP_BUDGET_MS, signal);
   let last: Text = say`the condition was not met yet`;
   try {
-    for (;;) {
-      limit.signal.throwIfAborted();
-      try {
-        const value = await attempt(limit.signal);
-        if (value !== undefined) return value;
-      } catch (error) {
-        // An attempt may include other work than calls to etcd, which is not safe to repeat.
-        if (!(error instanceof EtcdCallError && error.isTransient)) throw error;
-        last = errorText(error);
-      }
-      await sleep(RETRY_EVERY_MS, limit.signal);
-    }
+    return await poll(
+      async () => {
+        try {
+          return await attempt(limit.signal);
+        } catch (error) {
+          // An attempt may include other work than calls to etcd, which is not safe to repeat.
+          if (!(error instanceof EtcdCallError && error.isTransient)) throw error;
+          last = errorText(error);
+        }
+        return undefined;
+      },
+      { everyMs: RETRY_EVERY_MS, signal: limit.signal },
+    );
   } catch (error) {
     if (!limit.signal.aborted) throw error;
     // The caller's abort reason (a step's deadline, an abort) passes through; our own timeout gets

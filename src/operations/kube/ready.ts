@@ -2,8 +2,9 @@ import { createError, errorText, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
-import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import { deadline, monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
+import { pollAtLeastOnce } from "../../util/poll.ts";
 
 const READY_BUDGET_MS = 90_000;
 const ASK_EVERY_MS = 100;
@@ -29,12 +30,15 @@ export async function waitApiReady(
   const missing = new Map<string, Text>(components.map((name) => [name, say`did not answer yet`]));
   const readyMs: Record<string, number> = {};
   const ask = async (name: string): Promise<void> => {
-    for (;;) {
-      const why = await notReadyReason(name, kube, limit.signal);
-      if (why === null) break;
-      missing.set(name, why);
-      await sleep(ASK_EVERY_MS, limit.signal);
-    }
+    await pollAtLeastOnce(
+      async () => {
+        const why = await notReadyReason(name, kube, limit.signal);
+        if (why === null) return true;
+        missing.set(name, why);
+        return undefined;
+      },
+      { everyMs: ASK_EVERY_MS, signal: limit.signal },
+    );
     missing.delete(name);
     readyMs[name] = Math.round(monoMs() - startedMs);
   };

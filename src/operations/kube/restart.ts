@@ -16,8 +16,9 @@ import type { OpOf } from "../../core/operations/index.ts";
 import type { RestartEvidence, UnfinishedRollout } from "../../core/operations/workloads.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import { say } from "../../text/say.ts";
-import { monoMs, sleep, wallNow } from "../../util/clock.ts";
+import { monoMs, wallNow } from "../../util/clock.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
+import { pollAtLeastOnce } from "../../util/poll.ts";
 
 type RestartOp = OpOf<"kube.restart">;
 
@@ -54,31 +55,35 @@ async function restartOne(
   await retryingCall(say`restarting ${workload}`, signal, (limit) =>
     kube.patch(resource, name, { spec: { template } }, { namespace }, limit),
   );
-  for (let placeableAtMs = monoMs(); ; await sleep(POLL_MS, signal)) {
-    const [object, { items }] = await retryRead(
-      () =>
-        Promise.all([
-          kube.get<Workload>(resource, name, { namespace }, signal),
-          kube.list<Pod>("pods", { namespace }, signal),
-        ]),
-      signal,
-      untilMs - monoMs(),
-    );
-    const pods = items.filter((pod) => isLivePodOf(pod, object));
-    const isNew = ({ metadata }: Pod): boolean => metadata.annotations?.[RESTARTED_AT] === stamp;
-    if (object !== null && isRolledOut({ kind: resource, object }) && pods.every(isNew))
-      return null;
-    const unplaced = pods
-      .map((pod) => findCondition(pod, "PodScheduled"))
-      .find((condition) => condition?.status === "False");
-    const isStopping = pods.some(({ metadata }) => metadata.deletionTimestamp !== undefined);
-    if (unplaced === undefined || isStopping) placeableAtMs = monoMs();
-    if (monoMs() - placeableAtMs > UNSCHEDULABLE_MS)
-      return { workload, reason: "unschedulable", message: unplaced?.message ?? "" };
-    if (monoMs() <= untilMs) continue;
-    const isUnready = pods.some((pod) => isNew(pod) && !isPodHealthy(pod));
-    return { workload, reason: isUnready && !isStopping ? "unready" : "slow", message: "" };
-  }
+  let placeableAtMs = monoMs();
+  return pollAtLeastOnce(
+    async () => {
+      const [object, { items }] = await retryRead(
+        () =>
+          Promise.all([
+            kube.get<Workload>(resource, name, { namespace }, signal),
+            kube.list<Pod>("pods", { namespace }, signal),
+          ]),
+        signal,
+        untilMs - monoMs(),
+      );
+      const pods = items.filter((pod) => isLivePodOf(pod, object));
+      const isNew = ({ metadata }: Pod): boolean => metadata.annotations?.[RESTARTED_AT] === stamp;
+      if (object !== null && isRolledOut({ kind: resource, object }) && pods.every(isNew))
+        return null;
+      const unplaced = pods
+        .map((pod) => findCondition(pod, "PodScheduled"))
+        .find((condition) => condition?.status === "False");
+      const isStopping = pods.some(({ metadata }) => metadata.deletionTimestamp !== undefined);
+      if (unplaced === undefined || isStopping) placeableAtMs = monoMs();
+      if (monoMs() - placeableAtMs > UNSCHEDULABLE_MS)
+        return { workload, reason: "unschedulable", message: unplaced?.message ?? "" };
+      if (monoMs() <= untilMs) return undefined;
+      const isUnready = pods.some((pod) => isNew(pod) && !isPodHealthy(pod));
+      return { workload, reason: isUnready && !isStopping ? "unready" : "slow", message: "" };
+    },
+    { everyMs: POLL_MS, signal },
+  );
 }
 
 /** A selector may also match the pods of a chart's Jobs, which no rollout replaces. */

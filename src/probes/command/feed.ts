@@ -7,6 +7,7 @@ import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline, every, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { waitWhile } from "../../util/poll.ts";
 import { commandParams } from "../kinds/command.ts";
 import type { Feed, FeedSink, SampleContext } from "../probers/prober.ts";
 import { countIntervals, MIN_EMPTY_INTERVALS } from "./intervals.ts";
@@ -162,7 +163,10 @@ export function commandFeed(context: SampleContext): Feed {
     begin: async (signal) => {
       program = startProgram(argv, context, { onLine, onEnd });
       using patience = deadline(say`starting "${name}"`, startWithin + STEADY_INTERVALS * everyMs);
-      while (!isSteady() && !hasEnded() && !patience.expired()) await sleep(TICK_MS, signal);
+      await waitWhile(() => !isSteady() && !hasEnded() && !patience.expired(), {
+        everyMs: TICK_MS,
+        signal,
+      });
       const trouble = ended ?? (isSteady() ? null : explainUnsteady());
       if (trouble !== null) throw createError("TOOL_FAILED", trouble.what, trouble.cure);
     },

@@ -9,8 +9,9 @@ import { recordField } from "../../core/records/recorded.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
 import { say, type Text } from "../../text/say.ts";
-import { deadline, monoMs, sleep, wallNow } from "../../util/clock.ts";
+import { deadline, monoMs, wallNow } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { poll } from "../../util/poll.ts";
 import { appendIfPossible } from "../acts.ts";
 import { workingFile } from "../state.ts";
 import type { StepContext } from "../steps/context.ts";
@@ -101,21 +102,23 @@ async function awaitReturn(
 ): Promise<readonly Down[]> {
   const startedMs = monoMs();
   let down: readonly Down[] | undefined;
-  for (;;) {
-    const isLast = monoMs() - startedMs >= CONFIRM_MS && (leftMs() ?? 0) <= 0;
-    using limit = deadline(say`recovery`, READ_WITHIN_MS);
-    try {
-      const suspects: Baseline["working"] = down?.map(({ was }) => was) ?? baseline.working;
-      const shortages = await readShortages(kube, suspects, limit.signal);
-      down = (await explainShortages(kube, shortages, baseline.sinceMs, limit.signal)).filter(
-        (each) => each.hasCause || (leftMs() !== null && !isRollingOut(each)),
-      );
-    } catch (error) {
-      if (isLast && down === undefined) throw error;
-    }
-    if (down !== undefined && (isLast || down.length === 0)) return down;
-    await sleep(PAUSE_MS, NEVER);
-  }
+  return poll(
+    async () => {
+      const isLast = monoMs() - startedMs >= CONFIRM_MS && (leftMs() ?? 0) <= 0;
+      using limit = deadline(say`recovery`, READ_WITHIN_MS);
+      try {
+        const suspects: Baseline["working"] = down?.map(({ was }) => was) ?? baseline.working;
+        const shortages = await readShortages(kube, suspects, limit.signal);
+        down = (await explainShortages(kube, shortages, baseline.sinceMs, limit.signal)).filter(
+          (each) => each.hasCause || (leftMs() !== null && !isRollingOut(each)),
+        );
+      } catch (error) {
+        if (isLast && down === undefined) throw error;
+      }
+      return down !== undefined && (isLast || down.length === 0) ? down : undefined;
+    },
+    { everyMs: PAUSE_MS, signal: NEVER },
+  );
 }
 
 /** A team's rollout takes some pods away for as long as it lasts. */

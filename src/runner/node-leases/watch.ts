@@ -8,7 +8,7 @@ import type { Target } from "../../core/target/target.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { say } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
-import { sleep } from "../../util/clock.ts";
+import { waitWhile } from "../../util/poll.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { Live } from "../live.ts";
 import type { Watch } from "../watch/watch.ts";
@@ -135,7 +135,7 @@ export function watchNodeLeases(
             gap !== undefined && renewedAfterMs < injectedAtMs,
         );
       // A stop only ends the wait: nodes that are still open are reported as not checked.
-      if (mayWait) await bestEffort(waitWhile(journal, isWaiting, MAX_RETURN_MS, signal));
+      if (mayWait) await bestEffort(waitAtMostWhile(journal, isWaiting, MAX_RETURN_MS, signal));
       const staying = trials.some(hasLostNode) ? await listStayingNodes(kube, poller.signal) : null;
       const stays = (node: Bystander): boolean => staying?.has(node.name) ?? hasLease(node);
       for (const trial of trials.filter(({ injectedAtMs }) => Number.isFinite(injectedAtMs))) {
@@ -154,11 +154,16 @@ async function awaitRenewals(
   journal: Journal,
   signal: AbortSignal,
 ): Promise<boolean> {
-  await waitWhile(journal, () => !poller.isForbidden() && poller.last() === null, STALE_MS, signal);
+  await waitAtMostWhile(
+    journal,
+    () => !poller.isForbidden() && poller.last() === null,
+    STALE_MS,
+    signal,
+  );
   // Nodes that join from here on are not waited for.
   const names = [...(poller.last()?.nodes.keys() ?? [])];
   const isWaiting = (): boolean => names.some((name) => isUnseen(poller.last(), name));
-  await waitWhile(journal, isWaiting, MAX_BASELINE_MS, signal);
+  await waitAtMostWhile(journal, isWaiting, MAX_BASELINE_MS, signal);
   const hasBaseline = poller.last() !== null && !isWaiting();
   if (!poller.isForbidden()) return hasBaseline;
   const text = say`the nodes' heartbeats are not watched, because the kubeconfig's user may not list leases in kube-node-lease. To print a role that allows it, run \`firedrill rbac PLAYBOOK\``;
@@ -244,14 +249,14 @@ function hasLostNode({ nodes }: Trial): boolean {
   return nodes.some(({ lostMs }) => lostMs !== undefined);
 }
 
-async function waitWhile(
+async function waitAtMostWhile(
   journal: Journal,
   holds: () => boolean,
   maxMs: number,
   signal: AbortSignal,
 ): Promise<void> {
   const untilMs = journal.nowMs() + maxMs;
-  while (holds() && journal.nowMs() < untilMs) await sleep(WAIT_STEP_MS, signal);
+  await waitWhile(() => holds() && journal.nowMs() < untilMs, { everyMs: WAIT_STEP_MS, signal });
 }
 
 /** Whether a lease has neither moved nor missed its turn. */

@@ -3,9 +3,9 @@
 import type { Proof } from "../../core/drill.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
-import { sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
+import { waitWhile } from "../../util/poll.ts";
 import { performOps } from "../acts.ts";
 import { holdFault } from "../hold.ts";
 import { listServiceLimits } from "../plan/goal.ts";
@@ -106,7 +106,10 @@ async function awaitHealing(
 ): Promise<void> {
   const waiting = say`waiting up to ${formatDuration(step.holdMs)} for the cluster to heal itself`;
   journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", waiting) } });
-  while (!faults.isOver(id) && journal.nowMs() < faultAtMs + step.holdMs) await sleep(50, budget);
+  await waitWhile(() => !faults.isOver(id) && journal.nowMs() < faultAtMs + step.holdMs, {
+    everyMs: 50,
+    signal: budget,
+  });
 }
 
 async function holdAsPlanned(

@@ -6,7 +6,8 @@ import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
-import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import { deadline, monoMs } from "../../util/clock.ts";
+import { poll } from "../../util/poll.ts";
 import { appendIfPossible } from "../acts.ts";
 
 /** The wait after an abort and in `recover`, where a person is waiting for the answer. */
@@ -37,26 +38,31 @@ export async function awaitEffectGone(
   const startedMs = monoMs();
   const hasOtherEvidence = intent.undo.some((op) => opFacts(op).undone != null);
   let seen: Message | null = null;
-  for (let reads = 1; ; reads++) {
-    const { remains, unread } = await readRemains(findRemains);
-    if (remains === null) return null;
-    if (!unread) seen = say`its effect is still there: ${remains}`;
-    if (seen === null && hasOtherEvidence && reads >= MAX_UNREAD) {
-      noteUnchecked(journal, intent, remains);
-      return null;
-    }
-    if (reads >= MAX_UNREAD && monoMs() - startedMs >= waitMs())
-      return seen ?? say`could not verify the undo: ${remains}`;
-    if (reads === 1) {
-      const text = say`waiting for the effect of "${intent.name}" to end`;
-      appendIfPossible(journal, {
-        type: "note",
-        data: { kind: "evidence", ...recordField("text", text) },
-      });
-      await onWait();
-    }
-    await sleep(PAUSE_MS, NEVER);
-  }
+  let reads = 0;
+  return poll(
+    async () => {
+      reads += 1;
+      const { remains, unread } = await readRemains(findRemains);
+      if (remains === null) return null;
+      if (!unread) seen = say`its effect is still there: ${remains}`;
+      if (seen === null && hasOtherEvidence && reads >= MAX_UNREAD) {
+        noteUnchecked(journal, intent, remains);
+        return null;
+      }
+      if (reads >= MAX_UNREAD && monoMs() - startedMs >= waitMs())
+        return seen ?? say`could not verify the undo: ${remains}`;
+      if (reads === 1) {
+        const text = say`waiting for the effect of "${intent.name}" to end`;
+        appendIfPossible(journal, {
+          type: "note",
+          data: { kind: "evidence", ...recordField("text", text) },
+        });
+        await onWait();
+      }
+      return undefined;
+    },
+    { everyMs: PAUSE_MS, signal: NEVER },
+  );
 }
 
 async function readRemains(

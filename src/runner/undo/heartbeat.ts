@@ -4,6 +4,7 @@ import { type Beat, MAX_SILENCE_MS } from "../../core/target/heartbeat.ts";
 import { say } from "../../text/say.ts";
 import { bestEffort, orUnknown } from "../../util/attempt.ts";
 import { deadline, sleep, uptimeMs } from "../../util/clock.ts";
+import { poll } from "../../util/poll.ts";
 
 const BEAT_EVERY_MS = 3000;
 const ANSWER_MS = 8000;
@@ -30,11 +31,14 @@ export function startHeartbeat(
   const stop = new AbortController();
   const sendLastBeat = async (beat: Beat): Promise<boolean> => {
     const untilMs = nowMs() + patienceMs;
-    for (;;) {
-      const isArmed = await sendBeat(beat);
-      if (isArmed !== null || nowMs() >= untilMs) return isArmed === true;
-      await sleep(BEAT_EVERY_MS, new AbortController().signal);
-    }
+    return poll(
+      async () => {
+        const isArmed = await sendBeat(beat);
+        if (isArmed !== null || nowMs() >= untilMs) return isArmed === true;
+        return undefined;
+      },
+      { everyMs: BEAT_EVERY_MS, signal: new AbortController().signal },
+    );
   };
   const keepAlive = async (beat: Beat): Promise<boolean> => {
     let heardAtMs = nowMs();

@@ -7,7 +7,7 @@ import { type ClusterView, findReplacedNode } from "../../core/target/view.ts";
 import { say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { sleep } from "../../util/clock.ts";
-import { holdsWithin } from "../../util/holds-within.ts";
+import { holdsWithin } from "../../util/poll.ts";
 import { leaderSightings } from "./leaders.ts";
 import { machineOutages } from "./machines.ts";
 import { watchRedundancy } from "./redundancy.ts";

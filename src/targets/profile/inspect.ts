@@ -16,8 +16,8 @@ import { unsupportedReason } from "../../nodes/access/pod/refusals.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { messageText } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
-import { sleep } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
+import { pollAtLeastOnce } from "../../util/poll.ts";
 import { resourceStack } from "../../util/resource-stack.ts";
 import { chooseProfile } from "./choose.ts";
 import { detectLayout } from "./layout.ts";
@@ -168,14 +168,18 @@ async function settledView(
   target: Pick<Target, "readState">,
   signal: AbortSignal,
 ): Promise<ClusterView> {
-  for (let reads = 1; ; reads++) {
-    const view = await target.readState(signal);
-    const isHealthy =
-      view.members.every(({ answers }) => answers) &&
-      (view.kube?.components ?? []).every(({ ready }) => ready !== false);
-    if (isHealthy || reads === MAX_READS) return view;
-    await sleep(RETRY_MS, signal);
-  }
+  let reads = 0;
+  return pollAtLeastOnce(
+    async () => {
+      reads += 1;
+      const view = await target.readState(signal);
+      const isHealthy =
+        view.members.every(({ answers }) => answers) &&
+        (view.kube?.components ?? []).every(({ ready }) => ready !== false);
+      return isHealthy || reads === MAX_READS ? view : undefined;
+    },
+    { everyMs: RETRY_MS, signal },
+  );
 }
 
 function describeError(error: unknown): string {

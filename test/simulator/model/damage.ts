@@ -1,8 +1,8 @@
 // Damaged members. The product's own `salvage` decides; this stands in for its shell functions.
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import { salvage } from "../../../src/targets/cluster/operations/hand-over/salvage.ts";
-import { holdsWithin } from "../../../src/util/holds-within.ts";
 import type { Json } from "../../../src/util/json.ts";
+import { holdsWithin } from "../../../src/util/poll.ts";
 import { cloneData, member } from "../../support/fake-cluster.ts";
 import { processesOn } from "../../support/fake-machines.ts";
 import type { Cluster } from "./cluster.ts";

@@ -15,6 +15,7 @@ import { refuse } from "../../../runner/guards/guards.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { formatDuration } from "../../../util/duration.ts";
+import { waitWhile } from "../../../util/poll.ts";
 import { type Alarms, followAlarms } from "../follow.ts";
 
 /** Most Prometheus setups evaluate rules at most four times a minute. */
@@ -139,7 +140,10 @@ async function waitUntilQuiet(
     type: "note",
     data: { kind: "evidence", ...recordField("text", waiting) },
   });
-  while (raised() !== undefined && journal.nowMs() < untilMs) await sleep(WAIT_MS, signal);
+  await waitWhile(() => raised() !== undefined && journal.nowMs() < untilMs, {
+    everyMs: WAIT_MS,
+    signal,
+  });
 }
 
 async function waitForAlarm(

@@ -2,7 +2,8 @@
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { say } from "../../../text/say.ts";
-import { monoMs, sleep } from "../../../util/clock.ts";
+import { monoMs } from "../../../util/clock.ts";
+import { pollAtLeastOnce } from "../../../util/poll.ts";
 import { runHelm } from "./chart.ts";
 import {
   isDefinition,
@@ -127,11 +128,13 @@ async function retryIfEarly(
   signal: AbortSignal,
 ): Promise<ProgramOutput> {
   const untilMs = monoMs() + PATIENCE_MS;
-  for (;;) {
-    const output = await call();
-    if (output.ok || !TOO_EARLY.test(output.stderr) || monoMs() > untilMs) return output;
-    await sleep(RETRY_PAUSE_MS, signal);
-  }
+  return pollAtLeastOnce(
+    async () => {
+      const output = await call();
+      return output.ok || !TOO_EARLY.test(output.stderr) || monoMs() > untilMs ? output : undefined;
+    },
+    { everyMs: RETRY_PAUSE_MS, signal },
+  );
 }
 
 function explainRejection({ label, type }: Rendered, stderr: string): readonly SetUpProblem[] {

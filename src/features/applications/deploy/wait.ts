@@ -9,7 +9,8 @@ import {
 import { retryRead } from "../../../core/patient-read.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { messageText, say, type Text } from "../../../text/say.ts";
-import { monoMs, sleep } from "../../../util/clock.ts";
+import { monoMs } from "../../../util/clock.ts";
+import { pollAtLeastOnce } from "../../../util/poll.ts";
 import { type DiagnosisContext, diagnose } from "./diagnose.ts";
 import { setUpError } from "./problems.ts";
 import {
@@ -49,32 +50,36 @@ export async function awaitReady(
   const since = { progress: monoMs(), moving: monoMs(), missing: monoMs() };
   const everReady = new Set<string | undefined>();
   let announced = "";
-  for (; ; await sleep(POLL_MS, signal)) {
-    const leftMs = since.progress + context.withinMs - monoMs();
-    const objects = await retryRead(() => readObjects(context.kube, signal), signal, leftMs);
-    const nowMs = monoMs();
-    const known = everReady.size;
-    for (const pod of objects.pods.filter(hasArrived)) everReady.add(pod.metadata.uid);
-    const waiting = listWaiting(objects).filter(concerns);
-    if (waiting.length === 0 && nowMs - since.missing >= quietMs) return objects;
-    if (waiting.length === 0 || everReady.size > known) since.progress = nowMs;
-    if (waiting.length === 0) {
-      since.moving = nowMs;
-      continue;
-    }
-    since.missing = nowMs;
-    const stuck = waiting.filter(({ trouble }) => trouble !== null);
-    const isFinal = stuck.some(({ trouble }) => trouble?.isFinal === true);
-    // A pod that is still starting may bring what the stuck ones lack.
-    if (!isFinal && (stuck.length < waiting.length || since.progress === nowMs))
-      since.moving = nowMs;
-    const isHopeless = nowMs - since.moving > (isFinal ? FINAL_MS : STUCK_MS);
-    if (isHopeless || nowMs - since.progress > context.withinMs)
-      throw await explainWaiting(isHopeless ? stuck : waiting, objects, context, signal);
-    const line = say`waiting for ${abbreviateList(waiting.map(({ name }) => name))}`;
-    if (messageText(line) !== announced) context.onProgress(line);
-    announced = messageText(line);
-  }
+  return pollAtLeastOnce(
+    async () => {
+      const leftMs = since.progress + context.withinMs - monoMs();
+      const objects = await retryRead(() => readObjects(context.kube, signal), signal, leftMs);
+      const nowMs = monoMs();
+      const known = everReady.size;
+      for (const pod of objects.pods.filter(hasArrived)) everReady.add(pod.metadata.uid);
+      const waiting = listWaiting(objects).filter(concerns);
+      if (waiting.length === 0 && nowMs - since.missing >= quietMs) return objects;
+      if (waiting.length === 0 || everReady.size > known) since.progress = nowMs;
+      if (waiting.length === 0) {
+        since.moving = nowMs;
+        return undefined;
+      }
+      since.missing = nowMs;
+      const stuck = waiting.filter(({ trouble }) => trouble !== null);
+      const isFinal = stuck.some(({ trouble }) => trouble?.isFinal === true);
+      // A pod that is still starting may bring what the stuck ones lack.
+      if (!isFinal && (stuck.length < waiting.length || since.progress === nowMs))
+        since.moving = nowMs;
+      const isHopeless = nowMs - since.moving > (isFinal ? FINAL_MS : STUCK_MS);
+      if (isHopeless || nowMs - since.progress > context.withinMs)
+        throw await explainWaiting(isHopeless ? stuck : waiting, objects, context, signal);
+      const line = say`waiting for ${abbreviateList(waiting.map(({ name }) => name))}`;
+      if (messageText(line) !== announced) context.onProgress(line);
+      announced = messageText(line);
+      return undefined;
+    },
+    { everyMs: POLL_MS, signal },
+  );
 }
 
 async function readObjects(kube: KubeClient, signal: AbortSignal): Promise<ClusterObjects> {

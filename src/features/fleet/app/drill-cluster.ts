@@ -9,9 +9,10 @@ import { createError, errorLine, FiredrillError } from "../../../core/errors.ts"
 import { EXIT } from "../../../core/outcome.ts";
 import { CONFIG_FILE } from "../../../targets/profile/profile.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { monoMs, sleep } from "../../../util/clock.ts";
+import { monoMs } from "../../../util/clock.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { makeFolder } from "../../../util/files/make-folder.ts";
+import { waitWhile } from "../../../util/poll.ts";
 import { readHistory } from "../../audit/app/history.ts";
 import { writeIndex } from "../../audit/evidence/reports-index.ts";
 import { rehearse } from "../../backups/app/rehearse/rehearse.ts";
@@ -116,11 +117,12 @@ async function finishOpenRuns(
     text: say`run ${held.run} has not ended; checking whether the Firedrill process that started it is still alive`,
   });
   const untilMs = monoMs() + DEAD_AFTER_MS;
-  while (
-    (await findLiveRunner(io, held.run, { type: "cluster", name: cluster.name })) !== null &&
-    monoMs() < untilMs
-  )
-    await sleep(5_000, io.interrupted);
+  await waitWhile(
+    async () =>
+      (await findLiveRunner(io, held.run, { type: "cluster", name: cluster.name })) !== null &&
+      monoMs() < untilMs,
+    { everyMs: 5_000, signal: io.interrupted },
+  );
   const asked = {
     bucketUrl: bucket.url,
     target: { type: "cluster", name: cluster.name },

@@ -12,7 +12,7 @@ import { noteFinished, noteStarted } from "../../../runner/steps/events.ts";
 import { leftBroken } from "../../../runner/steps/undo.ts";
 import { connectionVariables } from "../../../runner/surroundings.ts";
 import { undoStep } from "../../../runner/undo/undo.ts";
-import { holdsWithin } from "../../../util/holds-within.ts";
+import { holdsWithin } from "../../../util/poll.ts";
 import { findCommit } from "../commit.ts";
 import type { RunbookEnded } from "../core/records/runbook.ts";
 import { endBlocks, type runBlock } from "../run-block.ts";

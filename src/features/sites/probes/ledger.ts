@@ -10,7 +10,7 @@ import { tenths } from "../../../probes/protocol.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort, orUnknown } from "../../../util/attempt.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
-import { holdsWithin } from "../../../util/holds-within.ts";
+import { holdsWithin } from "../../../util/poll.ts";
 import { randomHex } from "../../../util/random.ts";
 import { resourceStack } from "../../../util/resource-stack.ts";
 import type { Pool } from "../../databases/clients/pool.ts";

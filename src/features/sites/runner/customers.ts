@@ -12,7 +12,7 @@ import type { Adapters } from "../../../runner/adapters.ts";
 import { neededProbes } from "../../../runner/settle.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
-import { holdsWithin } from "../../../util/holds-within.ts";
+import { holdsWithin } from "../../../util/poll.ts";
 import { findSite } from "./answers.ts";
 
 /** An application may need a few requests to replace its connections to the database. */

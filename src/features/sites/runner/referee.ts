@@ -12,7 +12,7 @@ import { appendIfPossible } from "../../../runner/acts.ts";
 import type { Live } from "../../../runner/live.ts";
 import type { StepObserver } from "../../../runner/steps/context.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { holdsWithin } from "../../../util/holds-within.ts";
+import { holdsWithin } from "../../../util/poll.ts";
 import type { SiteEvent } from "../core/records.ts";
 import { openBook } from "../probes/book.ts";
 import { startSiteLedger } from "../probes/ledger.ts";

@@ -15,6 +15,7 @@ import { joinWith } from "../../../text/layout.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { sleep } from "../../../util/clock.ts";
+import { poll } from "../../../util/poll.ts";
 import { shellWords } from "../../../util/shell-words.ts";
 import type { DatabaseFacts, OpenSitePool } from "../probes/databases.ts";
 import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
@@ -130,16 +131,21 @@ async function readPatiently(
   access: SiteAccess,
   fences: ReadonlyMap<string, Fence>,
 ): Promise<readonly SiteState[]> {
-  for (let reads = 1; ; reads++) {
-    const found = await readSites(access, fences, NEVER);
-    if (
-      reads === READS.count ||
-      access.params === undefined ||
-      found.every(({ state }) => state !== "unknown")
-    )
-      return found;
-    await sleep(READS.everyMs, NEVER);
-  }
+  let reads = 0;
+  return poll(
+    async () => {
+      reads += 1;
+      const found = await readSites(access, fences, NEVER);
+      if (
+        reads === READS.count ||
+        access.params === undefined ||
+        found.every(({ state }) => state !== "unknown")
+      )
+        return found;
+      return undefined;
+    },
+    { everyMs: READS.everyMs, signal: NEVER },
+  );
 }
 
 /** Null if the step may be undone. A cut stays unless one of the sites is shown not to write. */

@@ -11,10 +11,11 @@ import { retryRead } from "../../../core/patient-read.ts";
 import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
-import { deadline, sleep } from "../../../util/clock.ts";
+import { deadline } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { parseJson } from "../../../util/json.ts";
+import { pollAtLeastOnce } from "../../../util/poll.ts";
 import { ARMED_FILE, heldSchema } from "./in-pod-run.ts";
 
 const LABEL = "firedrill.dev/auto-undo";
@@ -79,18 +80,22 @@ export function undoPods(kube: KubeClient, settings: UndoPodSettings): UndoPods 
     using budget = deadline(id, START_MS, signal);
     let why = "";
     try {
-      for (; ; await sleep(500, budget.signal)) {
-        const pod = await find(id, budget.signal);
-        if (pod?.status?.containerStatuses?.[0]?.ready === true) return;
-        why = podMessage(pod);
-        if (
-          pod === null ||
-          pod.status?.phase === "Failed" ||
-          isImageFailure(why) ||
-          why.startsWith("CreateContainer")
-        )
-          throw unusableError(namespace, why);
-      }
+      await pollAtLeastOnce(
+        async () => {
+          const pod = await find(id, budget.signal);
+          if (pod?.status?.containerStatuses?.[0]?.ready === true) return true;
+          why = podMessage(pod);
+          if (
+            pod === null ||
+            pod.status?.phase === "Failed" ||
+            isImageFailure(why) ||
+            why.startsWith("CreateContainer")
+          )
+            throw unusableError(namespace, why);
+          return undefined;
+        },
+        { everyMs: 500, signal: budget.signal },
+      );
     } catch (error) {
       throw budget.expired()
         ? unusableError(namespace, why || `not ready after ${formatDuration(START_MS)}`)

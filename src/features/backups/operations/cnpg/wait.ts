@@ -6,9 +6,10 @@ import { FAILED_PULL, UNUSABLE_IMAGE } from "../../../../core/kube/image-failure
 import { findCondition, isPodHealthy, type Pod } from "../../../../core/kube/objects.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
-import { monoMs, sleep } from "../../../../util/clock.ts";
+import { monoMs } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import { reportProgress } from "../../../../util/op-progress.ts";
+import { pollAtLeastOnce } from "../../../../util/poll.ts";
 import type { CnpgCluster } from "../../core/data/cloudnative-pg.ts";
 import { type BackupFinding, finding } from "../../core/inspection.ts";
 
@@ -48,43 +49,53 @@ export async function waitForCopy(
   const startedMs = monoMs();
   const logs = new Map<string, string>();
   const shown = new Set<string>();
-  for (let freeAtMs = startedMs; ; await sleep(CHECK_EVERY_MS, signal)) {
-    const [cluster, { items: pods }] = await retryingCall(say`reading the copy`, signal, (inner) =>
-      Promise.all([
-        kube.get<CnpgCluster>("clusters.postgresql.cnpg.io", name, { namespace }, inner),
-        kube.list<Pod>("pods", { namespace, labelSelector: `cnpg.io/cluster=${name}` }, inner),
-      ]),
-    );
-    const phase = cluster?.status?.phase ?? "";
-    if (phase !== "" && !shown.has(phase)) reportProgress(say`the copy: ${phase}`);
-    shown.add(phase);
-    await collectLogs(logs, pods, kube, signal);
-    const log = [...logs.values()].join("\n");
-    const instance = findReadyInstance(cluster, pods);
-    if (instance !== undefined) return { instance, replayedAt: parseReplayTime(log) };
+  let freeAtMs = startedMs;
+  return pollAtLeastOnce(
+    async () => {
+      const [cluster, { items: pods }] = await retryingCall(
+        say`reading the copy`,
+        signal,
+        (inner) =>
+          Promise.all([
+            kube.get<CnpgCluster>("clusters.postgresql.cnpg.io", name, { namespace }, inner),
+            kube.list<Pod>("pods", { namespace, labelSelector: `cnpg.io/cluster=${name}` }, inner),
+          ]),
+      );
+      const phase = cluster?.status?.phase ?? "";
+      if (phase !== "" && !shown.has(phase)) reportProgress(say`the copy: ${phase}`);
+      shown.add(phase);
+      await collectLogs(logs, pods, kube, signal);
+      const log = [...logs.values()].join("\n");
+      const instance = findReadyInstance(cluster, pods);
+      if (instance !== undefined) return { instance, replayedAt: parseReplayTime(log) };
 
-    const failed = pods.filter(({ status }) => status?.phase === "Failed");
-    const damaged = judgeDamage(failed, logs);
-    if (damaged !== null) return damaged;
-    if (cluster === null) return notChecked(say`its Cluster was deleted`, copy);
-    if (failed.length >= MAX_FAILURES)
-      return notChecked(
-        say`recovery of the database copy failed ${failed.length} times: ${lastError(log)}`,
-        copy,
-      );
-    const blocked = findBlocker(cluster, pods);
-    if (blocked === undefined) freeAtMs = monoMs();
-    const isLate = monoMs() - startedMs > timeoutMs;
-    if (
-      blocked !== undefined &&
-      (isLate || UNUSABLE_IMAGE.test(blocked.reason ?? "") || monoMs() - freeAtMs > MAX_BLOCKED_MS)
-    )
-      return notChecked(
-        [blocked.reason, blocked.message].filter(Boolean).join(": ").slice(0, MAX_REASON_CHARS),
-        copy,
-      );
-    if (isLate) return judgeTimeout(copy, pods, timeoutMs);
-  }
+      const failed = pods.filter(({ status }) => status?.phase === "Failed");
+      const damaged = judgeDamage(failed, logs);
+      if (damaged !== null) return damaged;
+      if (cluster === null) return notChecked(say`its Cluster was deleted`, copy);
+      if (failed.length >= MAX_FAILURES)
+        return notChecked(
+          say`recovery of the database copy failed ${failed.length} times: ${lastError(log)}`,
+          copy,
+        );
+      const blocked = findBlocker(cluster, pods);
+      if (blocked === undefined) freeAtMs = monoMs();
+      const isLate = monoMs() - startedMs > timeoutMs;
+      if (
+        blocked !== undefined &&
+        (isLate ||
+          UNUSABLE_IMAGE.test(blocked.reason ?? "") ||
+          monoMs() - freeAtMs > MAX_BLOCKED_MS)
+      )
+        return notChecked(
+          [blocked.reason, blocked.message].filter(Boolean).join(": ").slice(0, MAX_REASON_CHARS),
+          copy,
+        );
+      if (isLate) return judgeTimeout(copy, pods, timeoutMs);
+      return undefined;
+    },
+    { everyMs: CHECK_EVERY_MS, signal },
+  );
 }
 
 async function collectLogs(

@@ -9,8 +9,9 @@ import { listIfServed } from "../../../../core/kube/status.ts";
 import { deleteNamespace } from "../../../../operations/kube/namespace.ts";
 import { unlessRefused } from "../../../../operations/kube/residue/webhooks.ts";
 import { say } from "../../../../text/say.ts";
-import { deadline, sleep } from "../../../../util/clock.ts";
+import { deadline } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
+import { pollAtLeastOnce } from "../../../../util/poll.ts";
 import { hasEnded, RESTORE_LABEL, type VeleroJob } from "../../core/velero.ts";
 import { copyName } from "../scratch.ts";
 import { removeFence } from "./fence.ts";
@@ -67,31 +68,36 @@ export async function endRestore(
 ): Promise<VeleroJob | null> {
   const [name, query] = [copyName(op.tag), { namespace: op.velero }];
   using limit = deadline(say`ending the restore`, ENDS_WITHIN_MS, signal);
-  for (let finalizing = 0; ; await sleep(1000, signal)) {
-    const restore = await kube.get<VeleroJob>("restores.velero.io", name, query, signal);
-    if (restore === null || hasEnded(restore) || limit.expired()) return restore;
-    if ((restore.status?.phase ?? "New") === "New")
-      await kube.remove("restores.velero.io", name, query, signal);
-    if (
-      restore.status?.phase?.startsWith("Finalizing") === true &&
-      ++finalizing === MAX_FINALIZING_CHECKS
-    )
-      await deletePods(name, kube, signal);
-    for (const { resource, transfer } of await listTransfers(op, kube, signal)) {
-      const { phase = "New" } = transfer.status ?? {};
-      // No node agent handles a transfer whose pod has not started.
-      const status =
-        phase === "New" ? { phase: "Failed", message: "its pod did not start" } : undefined;
-      if (!/Completed|Failed|Cancel/.test(phase))
-        await kube.patch(
-          resource,
-          transfer.metadata.name,
-          { spec: { cancel: true }, status },
-          query,
-          signal,
-        );
-    }
-  }
+  let finalizing = 0;
+  return await pollAtLeastOnce(
+    async () => {
+      const restore = await kube.get<VeleroJob>("restores.velero.io", name, query, signal);
+      if (restore === null || hasEnded(restore) || limit.expired()) return restore;
+      if ((restore.status?.phase ?? "New") === "New")
+        await kube.remove("restores.velero.io", name, query, signal);
+      if (
+        restore.status?.phase?.startsWith("Finalizing") === true &&
+        ++finalizing === MAX_FINALIZING_CHECKS
+      )
+        await deletePods(name, kube, signal);
+      for (const { resource, transfer } of await listTransfers(op, kube, signal)) {
+        const { phase = "New" } = transfer.status ?? {};
+        // No node agent handles a transfer whose pod has not started.
+        const status =
+          phase === "New" ? { phase: "Failed", message: "its pod did not start" } : undefined;
+        if (!/Completed|Failed|Cancel/.test(phase))
+          await kube.patch(
+            resource,
+            transfer.metadata.name,
+            { spec: { cancel: true }, status },
+            query,
+            signal,
+          );
+      }
+      return undefined;
+    },
+    { everyMs: 1000, signal },
+  );
 }
 
 /**

@@ -15,8 +15,9 @@ import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import { unlessRefused } from "../../../../operations/kube/residue/webhooks.ts";
 import { say, type Text } from "../../../../text/say.ts";
-import { deadline, sleep } from "../../../../util/clock.ts";
+import { deadline } from "../../../../util/clock.ts";
 import { isObject } from "../../../../util/json.ts";
+import { pollAtLeastOnce } from "../../../../util/poll.ts";
 import { RESTORE_LABEL } from "../../core/velero.ts";
 import { copyName } from "../scratch.ts";
 import { CLEANED_LABEL, VOLUME_TYPES } from "./allowed.ts";
@@ -217,22 +218,27 @@ async function proveFence(
   };
   const pod = { metadata: { name: "firedrill-proof", namespace: scratch[0] ?? "" }, spec };
   using limit = deadline(say`waiting for the admission policy`, TAKES_EFFECT_MS, signal);
-  for (let rejections = 0; ; await sleep(POLL_EVERY_MS, signal)) {
-    const refusal = await kube.create("pods", pod, { dryRun: true }, signal).then(
-      () => null,
-      (error: unknown) => kubeErrorStatus(error)?.message || errorText(error),
-    );
-    const isOurs =
-      typeof refusal === "string" &&
-      refusal.includes(copyName(tag)) &&
-      refusal.includes(FOREIGN_VOLUME);
-    rejections = isOurs ? rejections + 1 : 0;
-    if (rejections === MIN_REJECTIONS) return;
-    if (limit.expired() && !isOurs)
-      throw unfencedError(
-        refusal ?? say`the API server accepted a pod that the admission policy forbids`,
+  let rejections = 0;
+  await pollAtLeastOnce(
+    async () => {
+      const refusal = await kube.create("pods", pod, { dryRun: true }, signal).then(
+        () => null,
+        (error: unknown) => kubeErrorStatus(error)?.message || errorText(error),
       );
-  }
+      const isOurs =
+        typeof refusal === "string" &&
+        refusal.includes(copyName(tag)) &&
+        refusal.includes(FOREIGN_VOLUME);
+      rejections = isOurs ? rejections + 1 : 0;
+      if (rejections === MIN_REJECTIONS) return true;
+      if (limit.expired() && !isOurs)
+        throw unfencedError(
+          refusal ?? say`the API server accepted a pod that the admission policy forbids`,
+        );
+      return undefined;
+    },
+    { everyMs: POLL_EVERY_MS, signal },
+  );
 }
 
 /**

@@ -15,8 +15,9 @@ import {
 } from "../../../../core/kube/objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import { counted, type Message, say, type Text } from "../../../../text/say.ts";
-import { monoMs, sleep } from "../../../../util/clock.ts";
+import { monoMs } from "../../../../util/clock.ts";
 import { reportProgress } from "../../../../util/op-progress.ts";
+import { pollAtLeastOnce } from "../../../../util/poll.ts";
 import { formatSize } from "../../../../util/size.ts";
 import { hasEnded, jobFailure, type VeleroJob } from "../../core/velero.ts";
 import { containerStates, copyName, podNotReadyReason } from "../scratch.ts";
@@ -91,73 +92,80 @@ export async function watchRestore(
   let since = new Map<string, number>();
   let events: readonly KubeEvent[] = [];
   let [eventsDueMs, progressDueMs] = [EVENTS_EVERY_MS, MIN_PROGRESS_MS];
-  for (; ; await sleep(CHECK_EVERY_MS, signal)) {
-    const [restore, moving] = await retryingCall(say`reading the copy`, signal, async (inner) =>
-      Promise.all([
-        kube.get<VeleroJob>("restores.velero.io", name, { namespace: op.velero }, inner),
-        listTransfers(op, kube, inner),
-      ]),
-    );
-    if (restore === null)
-      throw createError(
-        "KUBE_CALL_FAILED",
-        say`the Restore "${name}" was deleted by another client`,
-        say`try again later`,
+  return pollAtLeastOnce(
+    async () => {
+      const [restore, moving] = await retryingCall(say`reading the copy`, signal, async (inner) =>
+        Promise.all([
+          kube.get<VeleroJob>("restores.velero.io", name, { namespace: op.velero }, inner),
+          listTransfers(op, kube, inner),
+        ]),
       );
-    const transfers = moving.map(({ transfer }) => transfer);
-    const pods = await listInNamespaces<Pod>(scratch, "pods", kube, signal);
-    const [waiting, nowMs] = [pods.filter((pod) => !isDone(pod)), monoMs() - startedMs];
-    if (waiting.length > 0 && nowMs >= eventsDueMs)
-      [events, eventsDueMs] = [
-        await listInNamespaces<KubeEvent>(scratch, "events", kube, signal),
-        nowMs + EVENTS_EVERY_MS,
-      ];
-    const obstacles = new Map(
-      waiting.flatMap((pod) =>
-        [findObstacle(pod, transfers, events, lacks(pod)) ?? []]
-          .flat()
-          .map((one) => [objectName(pod), one]),
-      ),
-    );
-    const before = since;
-    since = new Map(
-      [...obstacles]
-        .map(([pod, { patienceMs }]) => `${pod} ${patienceMs}`)
-        .map((key) => [key, before.get(key) ?? nowMs]),
-    );
-    const stuck = [...obstacles].filter(
-      ([pod, { patienceMs }]) => nowMs - (since.get(`${pod} ${patienceMs}`) ?? nowMs) >= patienceMs,
-    );
-    const isHindered = obstacles.size > 0 || isWaitingToCopy(transfers);
-    const isSettled = stuck.length === waiting.length;
-    if (hasEnded(restore) && (isSettled || jobFailure(restore) !== null))
-      return { restore, pods, obstacles, lateIn: null, isHindered };
+      if (restore === null)
+        throw createError(
+          "KUBE_CALL_FAILED",
+          say`the Restore "${name}" was deleted by another client`,
+          say`try again later`,
+        );
+      const transfers = moving.map(({ transfer }) => transfer);
+      const pods = await listInNamespaces<Pod>(scratch, "pods", kube, signal);
+      const [waiting, nowMs] = [pods.filter((pod) => !isDone(pod)), monoMs() - startedMs];
+      if (waiting.length > 0 && nowMs >= eventsDueMs)
+        [events, eventsDueMs] = [
+          await listInNamespaces<KubeEvent>(scratch, "events", kube, signal),
+          nowMs + EVENTS_EVERY_MS,
+        ];
+      const obstacles = new Map(
+        waiting.flatMap((pod) =>
+          [findObstacle(pod, transfers, events, lacks(pod)) ?? []]
+            .flat()
+            .map((one) => [objectName(pod), one]),
+        ),
+      );
+      const before = since;
+      since = new Map(
+        [...obstacles]
+          .map(([pod, { patienceMs }]) => `${pod} ${patienceMs}`)
+          .map((key) => [key, before.get(key) ?? nowMs]),
+      );
+      const stuck = [...obstacles].filter(
+        ([pod, { patienceMs }]) =>
+          nowMs - (since.get(`${pod} ${patienceMs}`) ?? nowMs) >= patienceMs,
+      );
+      const isHindered = obstacles.size > 0 || isWaitingToCopy(transfers);
+      const isSettled = stuck.length === waiting.length;
+      if (hasEnded(restore) && (isSettled || jobFailure(restore) !== null))
+        return { restore, pods, obstacles, lateIn: null, isHindered };
 
-    const isHopeless = isSettled && stuck.length > 0 && isIdle(restore, transfers);
-    if (isHopeless || nowMs > op.timeoutMs) {
-      const [first] = stuck;
-      if (isHopeless && first !== undefined)
-        reportProgress(say`ending the restore early: pod ${first[0]} can't start: ${first[1].why}`);
-      // Velero records its progress only when the restore ends.
-      const ended =
-        (await retryingCall(
-          say`ending the restore`,
-          signal,
-          async (inner) => endRestore(op, kube, inner),
-          ENDING_MS,
-        )) ?? restore;
-      return {
-        restore: ended,
-        pods,
-        obstacles,
-        lateIn: isHopeless ? null : (restore.status?.phase ?? "New"),
-        isHindered,
-      };
-    }
-    if (nowMs < progressDueMs) continue;
-    reportProgress(describeProgress(restore, transfers, pods));
-    progressDueMs = nowMs + Math.min(MAX_PROGRESS_MS, Math.max(MIN_PROGRESS_MS, nowMs / 4));
-  }
+      const isHopeless = isSettled && stuck.length > 0 && isIdle(restore, transfers);
+      if (isHopeless || nowMs > op.timeoutMs) {
+        const [first] = stuck;
+        if (isHopeless && first !== undefined)
+          reportProgress(
+            say`ending the restore early: pod ${first[0]} can't start: ${first[1].why}`,
+          );
+        // Velero records its progress only when the restore ends.
+        const ended =
+          (await retryingCall(
+            say`ending the restore`,
+            signal,
+            async (inner) => endRestore(op, kube, inner),
+            ENDING_MS,
+          )) ?? restore;
+        return {
+          restore: ended,
+          pods,
+          obstacles,
+          lateIn: isHopeless ? null : (restore.status?.phase ?? "New"),
+          isHindered,
+        };
+      }
+      if (nowMs < progressDueMs) return undefined;
+      reportProgress(describeProgress(restore, transfers, pods));
+      progressDueMs = nowMs + Math.min(MAX_PROGRESS_MS, Math.max(MIN_PROGRESS_MS, nowMs / 4));
+      return undefined;
+    },
+    { everyMs: CHECK_EVERY_MS, signal },
+  );
 }
 
 function isCopying(transfers: readonly Transfer[]): boolean {

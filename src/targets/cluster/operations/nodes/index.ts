@@ -15,8 +15,9 @@ import type { nodeOperations } from "../../../../core/operations/nodes.ts";
 import { pollReads } from "../../../../core/patient-read.ts";
 import { needsNothing } from "../../../../operations/op-table.ts";
 import { say } from "../../../../text/say.ts";
-import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
+import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
+import { pollAtLeastOnce } from "../../../../util/poll.ts";
 import { type ClusterContext, type MachineLookup, requireKube } from "../../context.ts";
 import { byControlPlane, byGuardian, type Family, type OperationNames } from "../family.ts";
 
@@ -113,26 +114,28 @@ async function unfence(
   signal: AbortSignal,
 ): Promise<Json> {
   const untilMs = monoMs() + READY_MS;
-  for (;;) {
-    const done = await retryingCall(
-      say`taking the taint off node ${node}`,
-      signal,
-      async (limit): Promise<Json> => {
-        const found = await kube.get<Node>("nodes", node, {}, limit);
-        if (found === null) return { node, gone: true };
-        const ours = found.metadata.labels?.[FENCE_LABEL] === tag;
-        const taints = found.spec?.taints ?? [];
-        const others = taints.filter(({ key, value }) => key !== OUT_OF_SERVICE || value !== tag);
-        if (!ours && others.length === taints.length) return { node, already: true };
-        const ready = isNodeReady(found);
-        if (!ready && monoMs() < untilMs) return null;
-        await patch(kube, found, others, ours ? null : undefined, limit);
-        return { node, ready };
-      },
-    );
-    if (done !== null) return done;
-    await sleep(POLL_EVERY_MS, signal);
-  }
+  return pollAtLeastOnce(
+    async () => {
+      const done = await retryingCall(
+        say`taking the taint off node ${node}`,
+        signal,
+        async (limit): Promise<Json> => {
+          const found = await kube.get<Node>("nodes", node, {}, limit);
+          if (found === null) return { node, gone: true };
+          const ours = found.metadata.labels?.[FENCE_LABEL] === tag;
+          const taints = found.spec?.taints ?? [];
+          const others = taints.filter(({ key, value }) => key !== OUT_OF_SERVICE || value !== tag);
+          if (!ours && others.length === taints.length) return { node, already: true };
+          const ready = isNodeReady(found);
+          if (!ready && monoMs() < untilMs) return null;
+          await patch(kube, found, others, ours ? null : undefined, limit);
+          return { node, ready };
+        },
+      );
+      return done ?? undefined;
+    },
+    { everyMs: POLL_EVERY_MS, signal },
+  );
 }
 
 /** Taints are replaced as a list, so the patch is conditional on the resourceVersion. */

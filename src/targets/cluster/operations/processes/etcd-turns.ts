@@ -6,8 +6,9 @@
 import type { EtcdClients } from "../../../../clients/etcd/client.ts";
 import { readPage } from "../../../../clients/etcd/metrics.ts";
 import type { ExpectedMember } from "../../../../clients/etcd/view.ts";
-import { monoMs, sleep } from "../../../../util/clock.ts";
+import { monoMs } from "../../../../util/clock.ts";
 import { relayedUrl } from "../../../../util/net/relayed.ts";
+import { waitWhile } from "../../../../util/poll.ts";
 import { serialQueue } from "../../../../util/serial.ts";
 
 /**
@@ -32,9 +33,15 @@ export function etcdTurns(serves: (member: Member) => Promise<boolean>): EtcdTur
   let before: { readonly member: Member; readonly untilMs: number } | null = null;
   return (member, start, signal) =>
     inTurn(async () => {
-      if (before !== null && before.member.name !== member.name)
-        while (monoMs() < before.untilMs && !(await serves(before.member)))
-          await sleep(ASK_EVERY_MS, signal);
+      const previous = before;
+      if (previous !== null && previous.member.name !== member.name)
+        await waitWhile(
+          async () => monoMs() < previous.untilMs && !(await serves(previous.member)),
+          {
+            everyMs: ASK_EVERY_MS,
+            signal,
+          },
+        );
       try {
         return await start();
       } finally {

@@ -12,8 +12,9 @@ import { commandPlace } from "../../../../system/command-surroundings.ts";
 import { printArgv, runTool } from "../../../../system/exec.ts";
 import { abbreviateList, joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
-import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
+import { deadline, monoMs } from "../../../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../../../util/json.ts";
+import { pollAtLeastOnce } from "../../../../util/poll.ts";
 import { redact } from "../../../../util/redact.ts";
 import { type ClusterContext, requireKube } from "../../context.ts";
 
@@ -72,39 +73,42 @@ export async function passGate(
   using budget = deadline(say`the health gate after upgrading ${op.node}`, op.timeoutMs, signal);
   let goodSince: number | null = null;
   let mayRecheck = true;
-  for (;;) {
-    let isUnread = false;
-    const missing = await gateProblems(op, machine, context, signal).catch(
-      (error: unknown): readonly Text[] => {
-        signal.throwIfAborted();
-        // A missing gate command is not a finding about the cluster.
-        if (error instanceof FiredrillError && error.code === "TOOL_MISSING") throw error;
-        isUnread = isTransient(error);
-        return [errorText(error)];
-      },
-    );
-    if (missing.length > 0) goodSince = null;
-    else goodSince ??= monoMs();
-    if (goodSince !== null && monoMs() - goodSince >= HOLDS_MS) {
-      return {
-        node: op.node,
-        version: op.version,
-        passed: true,
-        tookMs: Math.round(monoMs() - from),
-      };
-    }
-    const isOverdue = budget.expired() && missing.length > 0;
-    // An API that stays silent after an upgrade is a finding, but one failed read is not.
-    if (isOverdue && isUnread && mayRecheck) mayRecheck = false;
-    else if (isOverdue) {
-      throw createError(
-        "NOT_ACCOMPLISHED",
-        say`the health gate for "${op.node}" did not pass within ${`${op.timeoutMs / 1000} s`}: ${joinTexts(missing, ";")}`,
-        say`the upgrade stops here and is rolled back`,
+  return await pollAtLeastOnce(
+    async () => {
+      let isUnread = false;
+      const missing = await gateProblems(op, machine, context, signal).catch(
+        (error: unknown): readonly Text[] => {
+          signal.throwIfAborted();
+          // A missing gate command is not a finding about the cluster.
+          if (error instanceof FiredrillError && error.code === "TOOL_MISSING") throw error;
+          isUnread = isTransient(error);
+          return [errorText(error)];
+        },
       );
-    }
-    await sleep(POLL_EVERY_MS, signal);
-  }
+      if (missing.length > 0) goodSince = null;
+      else goodSince ??= monoMs();
+      if (goodSince !== null && monoMs() - goodSince >= HOLDS_MS) {
+        return {
+          node: op.node,
+          version: op.version,
+          passed: true,
+          tookMs: Math.round(monoMs() - from),
+        };
+      }
+      const isOverdue = budget.expired() && missing.length > 0;
+      // An API that stays silent after an upgrade is a finding, but one failed read is not.
+      if (isOverdue && isUnread && mayRecheck) mayRecheck = false;
+      else if (isOverdue) {
+        throw createError(
+          "NOT_ACCOMPLISHED",
+          say`the health gate for "${op.node}" did not pass within ${`${op.timeoutMs / 1000} s`}: ${joinTexts(missing, ";")}`,
+          say`the upgrade stops here and is rolled back`,
+        );
+      }
+      return undefined;
+    },
+    { everyMs: POLL_EVERY_MS, signal },
+  );
 }
 
 async function gateProblems(
