@@ -83,7 +83,7 @@ test("pod reachability is the headline if clients noticed nothing", () => {
     voided: [],
     checked: [],
     byGuard: false,
-    runbooks: [],
+    repairs: [],
     problem: null,
     found: "Pods are back.",
     reasons: [],

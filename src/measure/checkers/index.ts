@@ -23,7 +23,7 @@ const BAD = ["missed", "inconclusive"] as const;
 /** Their findings were seen directly, so they stand even if an auto-undo timer interfered. */
 export function listDirectCheckers(opinions: readonly Opinion[]): readonly Checkers[] {
   return [
-    ...opinions.flatMap(({ directCheckers }) => directCheckers ?? []),
+    ...opinions.map(({ directCheckers }) => directCheckers ?? {}),
     { "still down": checkStillDown },
   ];
 }
@@ -36,7 +36,7 @@ export function listCheckers(opinions: readonly Opinion[]): readonly Checkers[] 
       healing: ({ collected }) =>
         BAD.flatMap((verdict) => results(verdict, healingReasons(collected, verdict))),
     },
-    ...opinions.flatMap(({ methodCheckers }) => methodCheckers ?? []),
+    ...opinions.map(({ methodCheckers }) => methodCheckers ?? {}),
     {
       effects: checkEffects,
       progress: checkProgress,
@@ -48,7 +48,7 @@ export function listCheckers(opinions: readonly Opinion[]): readonly Checkers[] 
       redundancy: checkRedundancy,
       procedures: checkProcedures,
     },
-    ...opinions.flatMap(({ impactCheckers }) => impactCheckers ?? []),
+    ...opinions.map(({ impactCheckers }) => impactCheckers ?? {}),
     { assertions: checkAssertions },
   ];
 }
