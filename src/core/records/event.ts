@@ -130,7 +130,7 @@ export interface EventsByOwner {
 
 export type EventBody = EventsByOwner[keyof EventsByOwner];
 
-export type CoreEvent =
+type CoreEvent =
   | { readonly type: "run.started"; readonly data: RunStarted }
   | {
       readonly type: "plan.resolved";

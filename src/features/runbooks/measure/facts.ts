@@ -3,7 +3,7 @@ import type { RunEvent } from "../../../core/records/event.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import type { RunbookEnded, RunbookEvent, RunbookStarted } from "../core/records/runbook.ts";
 
-export type TimedRunbookEvent = RunEvent & Exclude<RunbookEvent, { type: "remark" }>;
+type TimedRunbookEvent = RunEvent & RunbookEvent;
 
 export interface RunbookFacts {
   readonly started: RunbookStarted;

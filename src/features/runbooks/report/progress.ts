@@ -24,15 +24,12 @@ const ANSWER_TEXT = {
   failed: say`failed{@call}`,
 };
 
-export function runbookLine(event: Exclude<RunbookEvent, { type: "remark" }>): ProgressLine<Text> {
+export function runbookLine(event: RunbookEvent): ProgressLine<Text> {
   const { kind, text } = describeEvent(event);
   return { kind, text: oneLine(text) };
 }
 
-function describeEvent({
-  type,
-  data,
-}: Exclude<RunbookEvent, { type: "remark" }>): ProgressLine<Text> {
+function describeEvent({ type, data }: RunbookEvent): ProgressLine<Text> {
   switch (type) {
     case "runbook.started":
       return {

@@ -2,7 +2,6 @@
 // following the runbook.
 
 import type { FromMessage } from "../../../../core/records/recorded.ts";
-import type { Remark } from "../../../../core/records/remark.ts";
 import type { WeakSpot } from "../../../../core/records/weak-spot.ts";
 import type { Piece } from "../../../../core/runbook/content.ts";
 import type { RunbookStep } from "../../../../core/runbook/document.ts";
@@ -143,8 +142,7 @@ export type RunbookEvent =
   | { readonly type: "runbook.answered"; readonly data: StageAnswer }
   | { readonly type: "runbook.ran"; readonly data: BlockRan }
   | { readonly type: "runbook.health"; readonly data: RunbookHealth }
-  | { readonly type: "runbook.ended"; readonly data: RunbookEnded }
-  | { readonly type: "remark"; readonly data: Remark };
+  | { readonly type: "runbook.ended"; readonly data: RunbookEnded };
 
 declare module "../../../../core/records/event.ts" {
   interface EventsByOwner {
