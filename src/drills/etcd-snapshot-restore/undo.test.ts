@@ -57,7 +57,6 @@ async function restoreAndUndo(kubernetes: boolean) {
     journal,
     target,
     home: "/nowhere",
-    reportsDir: "/nowhere",
     runId: "run-1",
     playbook,
     registry,
