@@ -8,12 +8,12 @@ import { useTarget } from "../../../app/target/use-target.ts";
 import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { oneLine } from "../../../report/html/escape.ts";
+import { resolveDrill } from "../../../runner/plan/resolve-drill.ts";
 import { exerciseDigest } from "../../../runner/plan/rule.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import type { ExercisePlan } from "../core/records/exercise.ts";
 import { computeDigests } from "../runner/compute-digests.ts";
-import { resolveDrill } from "../runner/resolve-drill.ts";
 import { traceLimits } from "./limit-origins.ts";
 
 /** Far more than fit into one evening; each takes seconds to plan. */

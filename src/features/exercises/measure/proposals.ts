@@ -6,11 +6,11 @@ import { sentence } from "../../../text/layout.ts";
 import { joinNames } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
+import { proposeRunbookFixes } from "../../runbooks/measure/runbook-fixes.ts";
 import type { ExerciseEvents } from "../core/records/exercise.ts";
 import type { DrillRecord, FoldedExercise, Proposal } from "../core/records/exercise-record.ts";
 import { SEVERITIES } from "../core/records/review.ts";
 import { type Deaths, describeFault } from "./death.ts";
-import { proposeRunbookFixes } from "./runbook-fixes.ts";
 
 /** A recovery that takes this share of its limit is at risk of missing it. */
 const NEAR_LIMIT = 0.8;

@@ -6,11 +6,11 @@ import { loadRegistry } from "../../../../app/registry.ts";
 import { copyForExercise } from "../../../../cli/init/copy.ts";
 import { errorAndCure, FiredrillError } from "../../../../core/errors.ts";
 import type { Target, TargetFacts } from "../../../../core/target/target.ts";
+import { type Resolved, resolveDrill } from "../../../../runner/plan/resolve-drill.ts";
 import { sentence } from "../../../../text/layout.ts";
 import { distinctTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
-import { type Resolved, resolveDrill } from "../../runner/resolve-drill.ts";
 import { type Candidate, listCandidates } from "./candidates.ts";
 import type { Tailored } from "./tailor.ts";
 

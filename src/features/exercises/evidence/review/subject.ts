@@ -5,9 +5,9 @@ import type { RunRecord } from "../../../../core/records/record.ts";
 import { messageText } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
+import { proposeRunbookFixes } from "../../../runbooks/measure/runbook-fixes.ts";
 import type { ExerciseRecord, Proposal } from "../../core/records/exercise-record.ts";
 import { isExercise } from "../../journal/exercise-journal.ts";
-import { proposeRunbookFixes } from "../../measure/runbook-fixes.ts";
 
 export interface ReviewSubject extends Pick<RunRecord, "outcome" | "startedAt"> {
   readonly id: string;

@@ -7,11 +7,11 @@ import { createError } from "../../../../core/errors.ts";
 import { votingMembers } from "../../../../core/etcd/voters.ts";
 import type { Target } from "../../../../core/target/target.ts";
 import { type ClusterView } from "../../../../core/target/view.ts";
+import { type Resolved, resolveDrill } from "../../../../runner/plan/resolve-drill.ts";
 import { readCluster } from "../../../../runner/recheck.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
-import { type Resolved, resolveDrill } from "../../../exercises/runner/resolve-drill.ts";
 import type { Fault } from "./fault.ts";
 import { ALL_DANGERS, draftText, GUARDS, type Sketch } from "./text.ts";
 

@@ -1,13 +1,13 @@
 // Resolves each playbook of an exercise against the live cluster.
 
-import { errorAndCure, FiredrillError } from "../../../core/errors.ts";
-import type { Playbook } from "../../../core/playbook.ts";
-import type { TargetFacts } from "../../../core/target/target.ts";
-import type { GuardFinding } from "../../../runner/guards/finding.ts";
-import { findDangers } from "../../../runner/guards/guards.ts";
-import { type PreviewRequest, previewRun } from "../../../runner/plan/preview.ts";
-import type { Text } from "../../../text/say.ts";
-import type { PlannedDrill } from "../core/records/exercise.ts";
+import { errorAndCure, FiredrillError } from "../../core/errors.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import type { TargetFacts } from "../../core/target/target.ts";
+import type { PlannedDrill } from "../../features/exercises/core/records/exercise.ts";
+import type { Text } from "../../text/say.ts";
+import type { GuardFinding } from "../guards/finding.ts";
+import { findDangers } from "../guards/guards.ts";
+import { type PreviewRequest, previewRun } from "./preview.ts";
 
 /**
  * These guards check current conditions, not the drill, so they may pass on the day of the

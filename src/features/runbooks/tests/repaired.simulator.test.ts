@@ -1,12 +1,12 @@
 // Clusters that a runbook has left different from before.
 
 import { expect, test } from "vitest";
-import type { Target } from "../../src/core/target/target.ts";
-import { proposeRunbookFixes } from "../../src/features/exercises/measure/runbook-fixes.ts";
-import { foldRun } from "../../src/measure/fold/fold.ts";
-import { printRecord } from "../../src/measure/fold/print-record.ts";
-import { messageText } from "../../src/text/say.ts";
-import { drill, listEvents } from "./drill.ts";
+import { drill, listEvents } from "../../../../test/simulator/drill.ts";
+import type { Target } from "../../../core/target/target.ts";
+import { foldRun } from "../../../measure/fold/fold.ts";
+import { printRecord } from "../../../measure/fold/print-record.ts";
+import { messageText } from "../../../text/say.ts";
+import { proposeRunbookFixes } from "../measure/runbook-fixes.ts";
 
 const set = { by: "firedrill", limit: "2m" };
 

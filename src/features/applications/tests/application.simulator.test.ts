@@ -1,14 +1,14 @@
 // suites/application judges each workload apart, and never passes one that it didn't test.
 import { expect, test } from "vitest";
-import type { Service } from "../../src/core/kube/objects.ts";
-import { splitByNode } from "../../src/features/applications/app/by-node.ts";
-import { foldRun } from "../../src/measure/fold/fold.ts";
-import { printRecord } from "../../src/measure/fold/print-record.ts";
-import { drill } from "./drill.ts";
-import { addCart, forbidDisruptions } from "./model/objects.ts";
-import type { World } from "./model/world.ts";
-import { loadShipped } from "./playbooks.ts";
-import type { SimulatedRun } from "./simulate.ts";
+import { drill } from "../../../../test/simulator/drill.ts";
+import { addCart, forbidDisruptions } from "../../../../test/simulator/model/objects.ts";
+import type { World } from "../../../../test/simulator/model/world.ts";
+import { loadShipped } from "../../../../test/simulator/playbooks.ts";
+import type { SimulatedRun } from "../../../../test/simulator/simulate.ts";
+import type { Service } from "../../../core/kube/objects.ts";
+import { foldRun } from "../../../measure/fold/fold.ts";
+import { printRecord } from "../../../measure/fold/print-record.ts";
+import { splitByNode } from "../app/by-node.ts";
 
 const SLOW = { podStartMs: 8000, tolerationMs: 300_000 };
 const withCart = (world: World) => addCart(world.cluster(), "deployments");

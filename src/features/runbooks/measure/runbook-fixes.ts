@@ -4,10 +4,10 @@ import type { RunRecord } from "../../../core/records/record.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
 import { sentence } from "../../../text/layout.ts";
 import { say, type Text } from "../../../text/say.ts";
-import type { RunbookResult, StageResult } from "../../runbooks/core/records/runbook-result.ts";
-import { blamedPlace, deviations, stageLine, stageName } from "../../runbooks/measure/words.ts";
-import type { Proposal } from "../core/records/exercise-record.ts";
-import { SEVERITIES } from "../core/records/review.ts";
+import type { Proposal } from "../../exercises/core/records/exercise-record.ts";
+import { SEVERITIES } from "../../exercises/core/records/review.ts";
+import type { RunbookResult, StageResult } from "../core/records/runbook-result.ts";
+import { blamedPlace, deviations, stageLine, stageName } from "./words.ts";
 
 type Draft = Pick<Proposal<Text>, "severity" | "title">;
 

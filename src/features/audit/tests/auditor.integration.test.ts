@@ -4,21 +4,18 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { readLedger } from "../../src/evidence/ledger/read.ts";
-import { foldRunFolder } from "../../src/evidence/reports.ts";
-import { writePack } from "../../src/features/audit/evidence/pack/write.ts";
-import { buildIndex } from "../../src/features/audit/evidence/reports-index.ts";
-import {
-  type ClausesModel,
-  clausesModel,
-} from "../../src/features/audit/report/controls/clauses/model.ts";
-import { indexModel } from "../../src/features/audit/report/history/model.ts";
-import { renderMetrics } from "../../src/features/audit/report/history/openmetrics.ts";
-import { parseDays } from "../../src/features/audit/report/history/quarter.ts";
-import { buildTrend } from "../../src/features/audit/report/history/trend.ts";
-import type { Period } from "../../src/util/period.ts";
-import { addAttempt, ENDINGS, REHEARSALS } from "./attempts.ts";
-import { registry } from "./playbooks.ts";
+import { addAttempt, ENDINGS, REHEARSALS } from "../../../../test/simulator/attempts.ts";
+import { registry } from "../../../../test/simulator/playbooks.ts";
+import { readLedger } from "../../../evidence/ledger/read.ts";
+import { foldRunFolder } from "../../../evidence/reports.ts";
+import type { Period } from "../../../util/period.ts";
+import { writePack } from "../evidence/pack/write.ts";
+import { buildIndex } from "../evidence/reports-index.ts";
+import { type ClausesModel, clausesModel } from "../report/controls/clauses/model.ts";
+import { indexModel } from "../report/history/model.ts";
+import { renderMetrics } from "../report/history/openmetrics.ts";
+import { parseDays } from "../report/history/quarter.ts";
+import { buildTrend } from "../report/history/trend.ts";
 
 const PLAYBOOKS = [
   ...REHEARSALS,

@@ -1,14 +1,14 @@
 // A runbook passes only if its own steps have repaired the cluster.
 
 import { expect, test } from "vitest";
-import type { Playbook } from "../../src/core/playbook.ts";
-import { printedRun } from "../support/printed-run.ts";
-import { drill, listEvents } from "./drill.ts";
-import { applyFake } from "./model/operations.ts";
-import { isEtcdRedundant } from "./model/samples.ts";
-import type { World } from "./model/world.ts";
-import type { Deviation } from "./people.ts";
-import { finishRunbooks } from "./runbooks.ts";
+import { drill, listEvents } from "../../../../test/simulator/drill.ts";
+import { applyFake } from "../../../../test/simulator/model/operations.ts";
+import { isEtcdRedundant } from "../../../../test/simulator/model/samples.ts";
+import type { World } from "../../../../test/simulator/model/world.ts";
+import type { Deviation } from "../../../../test/simulator/people.ts";
+import { finishRunbooks } from "../../../../test/simulator/runbooks.ts";
+import { printedRun } from "../../../../test/support/printed-run.ts";
+import type { Playbook } from "../../../core/playbook.ts";
 
 const NOTHING = { instead: () => undefined };
 const LAST_STEP = 6;

@@ -1,15 +1,15 @@
 // A switch of sites never makes two writers, and counts what it loses.
 import { expect, test } from "vitest";
-import { foldRun } from "../../src/measure/fold/fold.ts";
-import { printRecord } from "../../src/measure/fold/print-record.ts";
-import { faultBands, runPhases } from "../../src/report/run/phases.ts";
-import { messageText } from "../../src/text/say.ts";
-import { at, drill, listEvents } from "./drill.ts";
-import { isCutOff, listWriters } from "./model/sites.ts";
-import type { World } from "./model/world.ts";
-import type { Script } from "./people.ts";
-import { promoteStandby } from "./runbooks.ts";
-import type { Scenario, Stage } from "./simulate.ts";
+import { at, drill, listEvents } from "../../../../test/simulator/drill.ts";
+import { isCutOff, listWriters } from "../../../../test/simulator/model/sites.ts";
+import type { World } from "../../../../test/simulator/model/world.ts";
+import type { Script } from "../../../../test/simulator/people.ts";
+import { promoteStandby } from "../../../../test/simulator/runbooks.ts";
+import type { Scenario, Stage } from "../../../../test/simulator/simulate.ts";
+import { foldRun } from "../../../measure/fold/fold.ts";
+import { printRecord } from "../../../measure/fold/print-record.ts";
+import { faultBands, runPhases } from "../../../report/run/phases.ts";
+import { messageText } from "../../../text/say.ts";
 
 function run(how: "failover" | "switchover", scenario: Scenario = {}) {
   return drill(`sites/postgres-${how}`, {

@@ -3,24 +3,22 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { SHIPPED_PLAYBOOKS } from "../../src/app/playbooks/load-playbooks.ts";
-import { parseOptions } from "../../src/cli/command.ts";
-import { help as planHelp } from "../../src/cli/commands/plan.ts";
-import { help as runHelp } from "../../src/cli/commands/run.ts";
-import { createError, errorAndCure } from "../../src/core/errors.ts";
-import { findLead, type NextStep } from "../../src/core/records/finding.ts";
-import { renderAs } from "../../src/evidence/reports.ts";
-import { drawClocks } from "../../src/features/live-page/report/clocks.ts";
-import { liveRun } from "../../src/features/live-page/report/run.ts";
-import { displayWidth } from "../../src/report/columns.ts";
-import { documentText, inlineText } from "../../src/report/document/text.ts";
-import { chooseNext, openUnrecorded } from "../../src/report/opening/one-run.ts";
-import { followPhases } from "../../src/report/progress/phases.ts";
-import { liveStrips } from "../../src/report/run/strips.ts";
-import { CHINESE } from "../../src/text/languages.ts";
-import { ENGLISH, messageText, say } from "../../src/text/say.ts";
-import { printedRun } from "../support/printed-run.ts";
-import { crashRun, down, FAILED, NOT_SAMPLED } from "../support/synthetic-run.ts";
+import { SHIPPED_PLAYBOOKS } from "../../../src/app/playbooks/load-playbooks.ts";
+import { parseOptions } from "../../../src/cli/command.ts";
+import { help as planHelp } from "../../../src/cli/commands/plan.ts";
+import { help as runHelp } from "../../../src/cli/commands/run.ts";
+import { createError, errorAndCure } from "../../../src/core/errors.ts";
+import { findLead, type NextStep } from "../../../src/core/records/finding.ts";
+import { renderAs } from "../../../src/evidence/reports.ts";
+import { drawClocks } from "../../../src/features/live-page/report/clocks.ts";
+import { liveRun } from "../../../src/features/live-page/report/run.ts";
+import { displayWidth } from "../../../src/report/columns.ts";
+import { documentText, inlineText } from "../../../src/report/document/text.ts";
+import { chooseNext, openUnrecorded } from "../../../src/report/opening/one-run.ts";
+import { followPhases } from "../../../src/report/progress/phases.ts";
+import { liveStrips } from "../../../src/report/run/strips.ts";
+import { CHINESE } from "../../../src/text/languages.ts";
+import { ENGLISH, messageText, say } from "../../../src/text/say.ts";
 import {
   type Attempt,
   DISTURBED,
@@ -28,7 +26,9 @@ import {
   printFirstScreen,
   RESULTS,
   simulateEvents,
-} from "./results.ts";
+} from "../../simulator/results.ts";
+import { printedRun } from "../../support/printed-run.ts";
+import { crashRun, down, FAILED, NOT_SAMPLED } from "../../support/synthetic-run.ts";
 
 /** The path of the report, and the empty line above it. */
 const REPORT_LINES = 2;

@@ -1,17 +1,17 @@
 // People can amend their answers until the run ends, and a doubt without an answer never passes.
 import { expect, test } from "vitest";
-import { parseReply } from "../../src/features/runbooks/app/parse-reply.ts";
-import { remarkLines, stageRows } from "../../src/features/runbooks/report/stage-rows.ts";
-import { toAmendment } from "../../src/features/runbooks/runner/amend.ts";
-import { openInbox } from "../../src/features/runbooks/runner/inbox.ts";
-import { listActive } from "../../src/runner/state.ts";
-import { messageText } from "../../src/text/say.ts";
-import { printedRun } from "../support/printed-run.ts";
-import { at, drill, listEvents } from "./drill.ts";
-import type { World } from "./model/world.ts";
-import type { Deviation } from "./people.ts";
-import { finishRunbooks } from "./runbooks.ts";
-import type { Scenario, Stage } from "./simulate.ts";
+import { at, drill, listEvents } from "../../../../test/simulator/drill.ts";
+import type { World } from "../../../../test/simulator/model/world.ts";
+import type { Deviation } from "../../../../test/simulator/people.ts";
+import { finishRunbooks } from "../../../../test/simulator/runbooks.ts";
+import type { Scenario, Stage } from "../../../../test/simulator/simulate.ts";
+import { printedRun } from "../../../../test/support/printed-run.ts";
+import { listActive } from "../../../runner/state.ts";
+import { messageText } from "../../../text/say.ts";
+import { parseReply } from "../app/parse-reply.ts";
+import { remarkLines, stageRows } from "../report/stage-rows.ts";
+import { toAmendment } from "../runner/amend.ts";
+import { openInbox } from "../runner/inbox.ts";
 
 type Steps = Readonly<Record<string, Deviation>>;
 
