@@ -39,8 +39,17 @@ function folder(name: string, options: Suite): Suite {
 }
 
 export const SUITES: readonly Suite[] = [
-  { name: "unit", include: ["src/**/*.test.ts"], exclude: ["**/*.integration.test.ts"], ...shared },
-  folder("simulator", shared),
+  {
+    name: "unit",
+    include: ["src/**/*.test.ts"],
+    exclude: ["**/*.{integration,simulator}.test.ts"],
+    ...shared,
+  },
+  {
+    name: "simulator",
+    include: ["test/simulator/*.test.ts", "src/**/*.simulator.test.ts"],
+    ...shared,
+  },
   folder("crash-points", { ...shared, ...minutes(20) }),
   {
     name: "integration",

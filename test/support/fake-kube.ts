@@ -134,7 +134,7 @@ export function fakeKube(
   const notify = (type: Type, resource: KubeResource, object: KubeObject): void => {
     for (const { resource: watched, query, handlers } of watchers) {
       if (watched === resource && fits(object, query) && !deaf.has(query.server ?? ""))
-        handlers.onEvent?.(type, structuredClone(object));
+        handlers.onEvent?.(type, copyPlain(object));
     }
     fake.onChange(type, resource, object);
   };
@@ -146,7 +146,7 @@ export function fakeKube(
       query.cached === true ? stale.get(`${query.server ?? servers[0]}/${resource}`) : undefined;
     const items = (cache ?? [...of(resource).values()]).filter((object) => fits(object, query));
     return {
-      items: structuredClone(items) as readonly KubeObject[] as readonly T[],
+      items: copyPlain(items) as readonly KubeObject[] as readonly T[],
       resourceVersion: String(version),
     };
   };
@@ -246,8 +246,7 @@ export function fakeKube(
       ask("get", resource, query.namespace, name);
       reach(query.server, "get", `${resource} ${objectKey(query.namespace, name)}`);
       return (
-        (structuredClone(of(resource).get(objectKey(query.namespace, name))) as T | undefined) ??
-        null
+        (copyPlain(of(resource).get(objectKey(query.namespace, name))) as T | undefined) ?? null
       );
     },
     create: async <T extends KubeObject>(
@@ -406,4 +405,13 @@ function merge(target: unknown, patch: unknown): unknown {
     else result[key] = merge(result[key], value);
   }
   return result;
+}
+
+/** Several times faster than structuredClone, for objects as small as these. */
+function copyPlain<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(copyPlain) as T;
+  if (typeof value !== "object" || value === null) return value;
+  const copy = { ...value };
+  for (const key in copy) copy[key] = copyPlain(copy[key]);
+  return copy;
 }

@@ -1,9 +1,9 @@
-// Resolves each playbook of an exercise against the live cluster.
+// Resolves a playbook against the live cluster, for a run on a later day.
 
 import { errorAndCure, FiredrillError } from "../../core/errors.ts";
+import type { ResolvedDrill } from "../../core/planning/resolved-drill.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
-import type { PlannedDrill } from "../../features/exercises/core/records/exercise.ts";
 import type { Text } from "../../text/say.ts";
 import type { GuardFinding } from "../guards/finding.ts";
 import { findDangers } from "../guards/guards.ts";
@@ -11,7 +11,7 @@ import { type PreviewRequest, previewRun } from "./preview.ts";
 
 /**
  * These guards check current conditions, not the drill, so they may pass on the day of the
- * exercise.
+ * run.
  */
 const MOMENTARY: ReadonlySet<string> = new Set([
   "freeze",
@@ -23,7 +23,7 @@ const MOMENTARY: ReadonlySet<string> = new Set([
 
 export interface Resolved {
   /** Null where it can't run on this cluster. */
-  readonly drill: PlannedDrill | null;
+  readonly drill: ResolvedDrill | null;
   readonly reasons: readonly Text[];
   /** Guards that would refuse it right now. */
   readonly notNow: readonly GuardFinding[];
@@ -66,7 +66,7 @@ export async function resolveDrill(
   }
 }
 
-function pinnedParameters({ parameters, lookups = [] }: Playbook): PlannedDrill["set"] {
+function pinnedParameters({ parameters, lookups = [] }: Playbook): ResolvedDrill["set"] {
   return Object.fromEntries(
     Object.entries(parameters)
       .filter(

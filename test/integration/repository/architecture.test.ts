@@ -1,274 +1,15 @@
-// Import rules between folders, explained in ARCHITECTURE.md. A folder missing from this table may
-// import nothing, which forces a decision.
+// Import rules between layers and features, explained in ARCHITECTURE.md.
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, join, relative, resolve, sep } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
+import { SEAMS } from "../../../scripts/features/seams.ts";
+import { FEATURES } from "../../../src/features/index.ts";
+import { layerOf } from "../../support/layer-of.ts";
+import { RULES } from "./layer-rules.ts";
 
 const src = fileURLToPath(new URL("../../../src/", import.meta.url));
-
-interface Rule {
-  readonly folders: readonly string[];
-  /** Third-party packages this folder may import. */
-  readonly packages: readonly string[];
-  readonly node: boolean;
-}
-
-const BASE = ["core", "text", "util"];
-
-const RULES: Readonly<Record<string, Rule>> = {
-  text: { folders: [], packages: [], node: false },
-  util: { folders: ["text"], packages: ["fastest-levenshtein", "croner"], node: true },
-  core: { folders: ["text", "util"], packages: ["zod"], node: false },
-  playbook: { folders: [...BASE], packages: ["yaml", "zod", "tinyglobby"], node: true },
-  drills: { folders: [...BASE], packages: ["zod"], node: false },
-  assertions: { folders: [...BASE], packages: ["zod"], node: false },
-  measure: { folders: [...BASE], packages: [], node: false },
-  readiness: { folders: [...BASE, "playbook"], packages: ["zod"], node: false },
-  runbook: { folders: [...BASE, "system"], packages: ["markdown-it", "unbash"], node: true },
-  journal: { folders: [...BASE], packages: ["zod"], node: true },
-  system: {
-    folders: [...BASE],
-    packages: ["execa", "tar", "hpagent", "socks-proxy-agent", "zod"],
-    node: true,
-  },
-  "clients/etcd": {
-    folders: [...BASE],
-    packages: ["etcd3", "cockatiel", "@grpc/grpc-js"],
-    node: true,
-  },
-  "clients/kube": {
-    folders: [...BASE, "system"],
-    packages: ["@kubernetes/client-node", "ws", "yaml", "zod"],
-    node: true,
-  },
-  "clients/bucket": {
-    folders: [...BASE, "system"],
-    packages: [
-      "@aws-sdk/credential-provider-ini",
-      "@aws-sdk/credential-provider-node",
-      "@aws-sdk/credential-provider-web-identity",
-      "@azure/core-http-compat",
-      "@azure/core-rest-pipeline",
-      "@azure/identity",
-      "@azure/storage-blob",
-      "@googleapis/storage",
-    ],
-    node: true,
-  },
-  "clients/sql": { folders: [...BASE, "clients/kube"], packages: ["pg", "mysql2"], node: true },
-  operations: {
-    folders: [...BASE, "system", "clients/etcd", "clients/kube"],
-    packages: ["zod"],
-    node: true,
-  },
-  deploy: { folders: [...BASE, "system"], packages: ["tinyglobby", "yaml"], node: true },
-  backups: {
-    folders: [...BASE, "system", "operations", "clients/etcd", "clients/kube", "clients/bucket"],
-    packages: ["pg", "zod"],
-    node: true,
-  },
-  probes: {
-    folders: [...BASE, "system", "clients/etcd", "clients/kube", "clients/sql"],
-    packages: ["zod"],
-    node: true,
-  },
-  "nodes/access": { folders: [...BASE, "system", "operations"], packages: ["zod"], node: true },
-  "nodes/layouts": {
-    folders: [...BASE, "system", "operations", "nodes/access"],
-    packages: ["yaml", "zod"],
-    node: true,
-  },
-  rebuild: {
-    folders: [...BASE, "system", "backups", "clients/kube", "nodes/access", "nodes/layouts"],
-    packages: ["yaml", "zod"],
-    node: true,
-  },
-  "targets/local": {
-    folders: [
-      ...BASE,
-      "system",
-      "operations",
-      "backups",
-      "rebuild",
-      "clients/etcd",
-      "clients/kube",
-    ],
-    packages: ["@peculiar/x509", "zod"],
-    node: true,
-  },
-  "targets/cluster": {
-    folders: [
-      ...BASE,
-      "system",
-      "operations",
-      "clients/kube",
-      "nodes/access",
-      "nodes/layouts",
-      "clients/etcd",
-    ],
-    packages: ["zod"],
-    node: true,
-  },
-  "targets/kind": {
-    folders: [
-      ...BASE,
-      "deploy",
-      "system",
-      "operations",
-      "clients/kube",
-      "nodes/access",
-      "nodes/layouts",
-      "targets/cluster",
-    ],
-    packages: ["zod"],
-    node: true,
-  },
-  "targets/profile": {
-    folders: [
-      ...BASE,
-      "system",
-      "operations",
-      "clients/kube",
-      "nodes/access",
-      "nodes/layouts",
-      "playbook",
-      "targets/cluster",
-      "targets/local",
-    ],
-    packages: ["ical.js", "yaml", "zod"],
-    node: true,
-  },
-  "targets/standalone": {
-    folders: [
-      ...BASE,
-      "system",
-      "operations",
-      "rebuild",
-      "targets/local",
-      "targets/cluster",
-      "targets/profile",
-    ],
-    packages: [],
-    node: true,
-  },
-  "targets/sites": {
-    folders: [...BASE, "system", "operations", "clients/kube", "targets/standalone"],
-    packages: [],
-    node: true,
-  },
-  targets: {
-    folders: [
-      ...BASE,
-      "targets/sites",
-      "targets/standalone",
-      "targets/local",
-      "targets/kind",
-      "targets/profile",
-      "targets/cluster",
-    ],
-    packages: [],
-    node: true,
-  },
-  report: { folders: [...BASE, "measure"], packages: ["listr2"], node: true },
-  predict: {
-    folders: [...BASE, "system", "clients/kube", "readiness", "report", "targets/local"],
-    packages: ["tinyglobby", "yaml"],
-    node: true,
-  },
-  alarms: { folders: [...BASE, "report"], packages: ["yaml", "zod"], node: true },
-  runner: {
-    folders: [...BASE, "alarms", "journal", "measure", "probes", "runbook"],
-    packages: ["zod"],
-    node: true,
-  },
-  evidence: {
-    folders: [...BASE, "system", "journal", "measure", "report", "runner"],
-    packages: ["zod"],
-    node: true,
-  },
-  store: {
-    folders: [...BASE, "clients/bucket", "journal", "report", "runner", "evidence"],
-    packages: ["zod"],
-    node: true,
-  },
-  fleet: {
-    folders: [...BASE, "system", "playbook", "clients/kube", "targets/profile"],
-    packages: ["zod"],
-    node: true,
-  },
-  web: {
-    folders: [...BASE, "system", "journal", "report", "runner", "evidence"],
-    packages: ["ws", "zod"],
-    node: true,
-  },
-  app: {
-    folders: [
-      ...BASE,
-      "assertions",
-      "backups",
-      "clients/kube",
-      "clients/bucket",
-      "drills",
-      "evidence",
-      "fleet",
-      "journal",
-      "measure",
-      "operations",
-      "playbook",
-      "predict",
-      "probes",
-      "readiness",
-      "rebuild",
-      "report",
-      "runbook",
-      "runner",
-      "store",
-      "system",
-      "targets",
-      "targets/profile",
-      "web",
-    ],
-    packages: [],
-    node: true,
-  },
-  api: {
-    folders: [
-      ...BASE,
-      "app",
-      "clients/bucket",
-      "playbook",
-      "report",
-      "runner",
-      "system",
-      "targets",
-    ],
-    packages: ["zod"],
-    node: true,
-  },
-  cli: {
-    folders: [
-      ...BASE,
-      "app",
-      "clients/bucket",
-      "evidence",
-      "journal",
-      "measure",
-      "playbook",
-      "predict",
-      "readiness",
-      "report",
-      "runner",
-      "store",
-      "system",
-      "targets",
-      "targets/profile",
-      "targets/standalone",
-    ],
-    packages: [],
-    node: true,
-  },
-};
 
 /** Packages that only one file may import. */
 const SOLE_IMPORTERS: Readonly<Record<string, string>> = {
@@ -331,12 +72,17 @@ const files = (readdirSync(src, { recursive: true }) as string[])
   .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts"))
   .map((name) => name.split(sep).join("/"));
 
-function ruleFolder(file: string): string {
-  const [first = "", second = ""] = file.split("/");
-  return ["targets", "clients", "nodes"].includes(first) && file.split("/").length > 2
-    ? `${first}/${second}`
-    : first;
+function featureOf(file: string): string | undefined {
+  return /^features\/([^/]+)/.exec(file)?.[1];
 }
+
+/** What a feature adds to a pure layer is pure too. Its other seams may reach any of its layers. */
+const PURE_SEAMS: Readonly<Record<string, string>> = {
+  assertions: "assertions",
+  drills: "drills",
+  "event-readers": "measure",
+  judges: "measure",
+};
 
 /** A file without its comments. */
 function readCode(file: string): string {
@@ -355,18 +101,20 @@ function listImports(file: string): readonly string[] {
 test("every import goes downward, and packages are imported by the folder that owns them", () => {
   const problems: string[] = [];
   for (const file of files) {
-    const folder = ruleFolder(file);
+    const folder = layerOf(file) === "adds" ? PURE_SEAMS[basename(file, ".ts")] : layerOf(file);
+    if (folder === undefined || folder === "joined") continue;
     const rule = RULES[folder];
     for (const name of listImports(file)) {
       if (rule === undefined) {
         problems.push(`${file}: folder "${folder}" has no rule`);
       } else if (name.startsWith(".")) {
-        const to = ruleFolder(
+        const to = layerOf(
           relative(src, resolve(join(src, dirname(file)), name))
             .split(sep)
             .join("/"),
         );
-        if (to !== folder && !rule.folders.includes(to)) problems.push(`${file} imports ${to}`);
+        if (![folder, "joined", ...rule.folders].includes(to))
+          problems.push(`${file} imports ${to}`);
       } else if (name.startsWith("node:")) {
         if (!rule.node) problems.push(`${file} imports ${name}`);
       } else {
@@ -382,17 +130,57 @@ test("every import goes downward, and packages are imported by the folder that o
   expect(problems).toEqual([]);
 });
 
+test("the core imports no feature, and a feature only those that the list gives it", () => {
+  const problems = files.flatMap((file) => {
+    const own = featureOf(file);
+    if (own === "joined") return [];
+    const allowed = [undefined, "joined", own, ...(FEATURES[own ?? ""] ?? [])];
+    return listImports(file)
+      .filter(
+        (name) => name.startsWith(".") && !allowed.includes(featureOf(join(dirname(file), name))),
+      )
+      .map((name) => `${file} imports ${name}`);
+  });
+  expect(problems).toEqual([]);
+});
+
+test.each(Object.entries(FEATURES))(
+  "feature %s has a README that names what it needs, and no cycle",
+  (name, needs) => {
+    const line = /^Needs: .*/m.exec(readFileSync(join(src, "features", name, "README.md"), "utf8"));
+    expect(line?.[0]).toBe(`Needs: ${needs.join(", ") || "only the core"}.`);
+    const reached = new Set(needs);
+    for (const each of reached) for (const other of FEATURES[each] ?? []) reached.add(other);
+    expect([...reached]).not.toContain(name);
+  },
+);
+
+test("every feature is listed, and everything that it adds has a seam", () => {
+  expect(readdirSync(join(src, "features")).toSorted()).toEqual(
+    [...Object.keys(FEATURES), "README.md", "index.ts", "joined"].toSorted(),
+  );
+  const added = files
+    .filter((file) => layerOf(file) === "adds")
+    .map((file) => basename(file, ".ts"));
+  expect(new Set(added)).toEqual(new Set(Object.keys(SEAMS)));
+});
+
+test("test/ has no loose files", () => {
+  const entries = readdirSync(join(src, "../test"), { withFileTypes: true });
+  expect(entries.filter((entry) => entry.isFile()).map(({ name }) => name)).toEqual([]);
+});
+
 test("only nodes/layouts knows a distribution's file paths and service managers", () => {
   const problems: string[] = [];
-  for (const file of files.filter((name) => ruleFolder(name) !== "nodes/layouts")) {
+  for (const file of files.filter((name) => layerOf(name) !== "nodes/layouts")) {
     for (const name of listImports(file))
       if (/\/layouts\/[^/]+\//.test(name)) problems.push(`${file} imports ${name}: ask the Layout`);
-    if (!/^(targets|nodes|clients|operations|backups|system)\//.test(file)) continue;
+    if (!/^(targets|nodes|clients|operations|backups|system)/.test(layerOf(file))) continue;
     const code = readCode(file);
     if (/"static-pod"|"unit"|\bservice\??\.kind\b/.test(code))
       problems.push(`${file} asks what keeps a component up: ask its Keeper`);
     if (
-      ruleFolder(file) === "targets/cluster" &&
+      layerOf(file) === "targets/cluster" &&
       /\bLAYOUTS\b|\/etc\/kubernetes|\/var\/lib\/(etcd|kubelet)/.test(code)
     )
       problems.push(`${file} names a distribution or its paths: ask the Layout`);
@@ -413,15 +201,13 @@ test("process globals and clocks are used where they belong", () => {
 
 test("app reports events, and never writes to a stream", () => {
   const writes = (file: string): boolean => /\bstd(out|err)\.write\b/.test(readCode(file));
-  expect(files.filter((file) => file.startsWith("app/") && writes(file))).toEqual([]);
+  expect(files.filter((file) => layerOf(file) === "app" && writes(file))).toEqual([]);
 });
 
 test("shared code never branches on a drill's id", () => {
-  const ids = readdirSync(join(src, "drills"), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && entry.name !== "shared")
-    .map(({ name }) => name);
+  const ids = [...DRILL_FOLDERS.keys()];
   const problems: string[] = [];
-  for (const file of files.filter((name) => !name.startsWith("drills/"))) {
+  for (const file of files.filter((name) => layerOf(name) !== "drills")) {
     const code = readCode(file);
     // Help texts and examples may name a drill, but code may not compare against its id.
     for (const id of ids.filter((name) => name.startsWith("etcd-")))
@@ -447,8 +233,8 @@ test("no file imports itself through others, not even for a type", () => {
 
 test("no folder has more than 32 source files, and no top folder more than a fifth of the lines", () => {
   const [counts, lines] = [new Map<string, number>(), new Map<string, number>()];
-  for (const file of files) {
-    const [top = ""] = file.split("/");
+  for (const file of files.filter((name) => featureOf(name) !== "joined")) {
+    const top = featureOf(file) ?? file.replace(/\/.*/, "");
     counts.set(dirname(file), (counts.get(dirname(file)) ?? 0) + 1);
     lines.set(
       top,

@@ -2,8 +2,8 @@
 
 import type { ParsedOptions } from "../../../cli/command.ts";
 import { createError } from "../../../core/errors.ts";
+import { type Proposal } from "../../../core/records/proposal.ts";
 import { say } from "../../../text/say.ts";
-import type { Proposal } from "../core/records/exercise-record.ts";
 import {
   DECISIONS,
   findingFields,

@@ -1,5 +1,6 @@
 // Findings proposed from the measurements. Reviewers decide which to accept.
 
+import { type Proposal, SEVERITIES } from "../../../core/records/proposal.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { proposeSpreading } from "../../../measure/reach.ts";
 import { sentence } from "../../../text/layout.ts";
@@ -8,8 +9,7 @@ import { say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { proposeRunbookFixes } from "../../runbooks/measure/runbook-fixes.ts";
 import type { ExerciseEvents } from "../core/records/exercise.ts";
-import type { DrillRecord, FoldedExercise, Proposal } from "../core/records/exercise-record.ts";
-import { SEVERITIES } from "../core/records/review.ts";
+import type { DrillRecord, FoldedExercise } from "../core/records/exercise-record.ts";
 import { type Deaths, describeFault } from "./death.ts";
 
 /** A recovery that takes this share of its limit is at risk of missing it. */

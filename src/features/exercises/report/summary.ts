@@ -3,6 +3,7 @@
 import type { ExerciseBrief } from "../../../core/exercise-brief.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
+import { SEVERITIES } from "../../../core/records/proposal.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
 import { bareVerdict, formatInstant, thresholdValue } from "../../../report/format.ts";
 import { ENVIRONMENT_TEXT } from "../../../report/terms.ts";
@@ -12,7 +13,7 @@ import { counted, type Language, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { diffRunbooks, type RunbookDiff } from "../../runbooks/measure/compare.ts";
 import type { DrillRecord, FoldedExercise } from "../core/records/exercise-record.ts";
-import { type Review, type ReviewFinding, SEVERITIES } from "../core/records/review.ts";
+import { type Review, type ReviewFinding } from "../core/records/review.ts";
 import type { Runs } from "../measure/fold.ts";
 import { limitRemarks } from "./audit.ts";
 

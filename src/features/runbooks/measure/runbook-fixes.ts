@@ -1,11 +1,10 @@
 // Proposes a finding for each deviation from a runbook, and for the safety net.
 
+import { type Proposal, SEVERITIES } from "../../../core/records/proposal.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
 import { sentence } from "../../../text/layout.ts";
 import { say, type Text } from "../../../text/say.ts";
-import type { Proposal } from "../../exercises/core/records/exercise-record.ts";
-import { SEVERITIES } from "../../exercises/core/records/review.ts";
 import type { RunbookResult, StageResult } from "../core/records/runbook-result.ts";
 import { blamedPlace, deviations, stageLine, stageName } from "./words.ts";
 

@@ -2,10 +2,10 @@
 
 import type { ObjectiveSpec } from "../../../../core/objective.ts";
 import type { Outcome, Verdict } from "../../../../core/outcome.ts";
+import type { Proposal } from "../../../../core/records/proposal.ts";
 import type { ObjectiveResult } from "../../../../core/records/record.ts";
 import type { Text } from "../../../../text/say.ts";
 import type { DrillResult, ExerciseCheck, ExercisePlan, ExerciseResult } from "./exercise.ts";
-import type { ReviewFinding } from "./review.ts";
 
 export interface LimitRecord<Words = string> {
   readonly id: string;
@@ -35,14 +35,6 @@ export interface DrillRecord<Words = string> extends DrillResult {
   readonly exampleLimits?: number;
   /** The same drill in the last exercise. */
   readonly before: DrillResult | null;
-}
-
-/** A finding suggested by the measurements. A review can adopt it under the same id. */
-export interface Proposal<Words = string> {
-  readonly id: string;
-  readonly severity: ReviewFinding["severity"];
-  readonly title: Words;
-  readonly owner: string | null;
 }
 
 export interface TimelineEntry<Words = string> {

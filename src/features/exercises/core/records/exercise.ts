@@ -3,8 +3,7 @@
 import { z } from "zod";
 import { briefShape, type ExerciseBrief } from "../../../../core/exercise-brief.ts";
 import type { ObjectiveSpec } from "../../../../core/objective.ts";
-import type { Plan } from "../../../../core/plan.ts";
-import type { Danger } from "../../../../core/planning/danger.ts";
+import type { ResolvedDrill } from "../../../../core/planning/resolved-drill.ts";
 import type { UsedApproval } from "../../../../core/records/approval.ts";
 import type { DrillStatus } from "../../../../core/records/drill-status.ts";
 import type { Environment } from "../../../../core/target/environment.ts";
@@ -26,23 +25,11 @@ export interface PlannedLimit {
   readonly source: string | null;
 }
 
-export interface PlannedDrill {
-  readonly title: string;
-  readonly file: string;
-  /**
-   * Parameters that were set, or looked up in the cluster. The run uses these without repeating the
-   * lookups.
-   */
-  readonly set: Readonly<Record<string, string>>;
-  readonly dangers: readonly Danger[];
-  /** Maximum duration, including the undo. */
-  readonly longestMs: number;
+export interface PlannedDrill extends ResolvedDrill {
   /** Its objectives in words, in plans of 0.4.0 and 0.5.0. */
   readonly limits?: readonly string[];
   /** Absent in plans up to 0.5.0. */
   readonly objectives?: readonly PlannedLimit[];
-  /** The victims are those picked at planning time. The run picks again by the same rule. */
-  readonly plan: Plan;
 }
 
 /** Unlike a single run's plan, all of this is covered by its digest. */

@@ -1,10 +1,10 @@
 // Findings and decisions that reviewers add beside a run, without changing the run's files. The
 // file holds the latest revision and, under `history`, every earlier one with its signature.
 import { z } from "zod";
+import { SEVERITIES } from "../../../../core/records/proposal.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { DAY_MS } from "../../../../util/duration.ts";
 
-export const SEVERITIES = ["critical", "high", "medium", "low"] as const;
 export const DECISIONS = ["accepted", "accepted-with-findings", "rejected"] as const;
 const STATUSES = ["open", "fixed", "accepted"] as const;
 /** Placeholder digest for the first revision. */

@@ -1,12 +1,13 @@
 // The subject of a review, which is a run or an exercise.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { type Proposal } from "../../../../core/records/proposal.ts";
 import type { RunRecord } from "../../../../core/records/record.ts";
 import { messageText } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
 import { proposeRunbookFixes } from "../../../runbooks/measure/runbook-fixes.ts";
-import type { ExerciseRecord, Proposal } from "../../core/records/exercise-record.ts";
+import type { ExerciseRecord } from "../../core/records/exercise-record.ts";
 import { isExercise } from "../../journal/exercise-journal.ts";
 
 export interface ReviewSubject extends Pick<RunRecord, "outcome" | "startedAt"> {
