@@ -21,7 +21,7 @@ import {
 } from "../../runner/down/remembered.ts";
 import { findResidue, readCluster } from "../../runner/recheck.ts";
 import { type ActiveRun, isRunnerAlive, listActive, lockHolder } from "../../runner/state.ts";
-import { Aftermath, type SafetyReading } from "../../runner/undo/aftermath.ts";
+import type { Aftermath, SafetyReading } from "../../runner/undo/aftermath.ts";
 import { assessDeadRun } from "../../runner/undo/dead-run.ts";
 import { requireType, targetText, targetTypes } from "../../targets/index.ts";
 import { abbreviateList } from "../../text/lists.ts";
