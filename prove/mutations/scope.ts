@@ -18,10 +18,14 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
     "src/app/target/target-spec.ts",
     "src/runner/plan/digest.ts",
   ],
-  undo: ["src/runner/undo/*.ts", "src/runner/hold-until-recovered.ts"],
+  undo: [
+    "src/runner/undo/*.ts",
+    "src/features/*/adds/{recovery-hooks,aftermath-checks}.ts",
+    "src/runner/hold-until-recovered.ts",
+  ],
   predictions: ["src/features/predictions/trial.ts"],
   sites: [
-    "src/features/sites/runner/{referee,writers,progress}.ts",
+    "src/features/sites/runner/{referee,track-cuts,track-roles,writers,progress}.ts",
     "src/features/sites/measure/*.ts",
   ],
   runbook: [
