@@ -13,6 +13,8 @@ const EVERY_MS = 200;
 export interface Effect {
   readonly fingerprint: (signal: AbortSignal) => Promise<Json>;
   readonly prove: (after: Json) => Proof;
+  /** Whether polling again is pointless, although the proof neither holds nor has failed. */
+  readonly isFinal?: ((proof: Proof) => boolean) | undefined;
   /** Longest it may take to show. */
   readonly withinMs: number;
   /**
@@ -69,7 +71,7 @@ async function pollEffect(effect: Effect, signal: AbortSignal): Promise<Seen> {
     if (
       proof.proved ||
       proof.failed === true ||
-      proof.backup !== undefined ||
+      effect.isFinal?.(proof) === true ||
       budget.signal.aborted
     )
       return { proof, after };

@@ -31,7 +31,8 @@ export const PLAN_FIELDS: FieldRoles<Plan> = {
   commands: "display",
 };
 
-export const STEP_FIELDS: FieldRoles<PlannedStep> = {
+/** With the features' fields, so that one list shows all that an approval covers. */
+export const STEP_FIELDS: FieldRoles<PlannedStep & { readonly prediction?: unknown }> = {
   id: "covered",
   kind: "covered",
   drill: "covered",

@@ -45,6 +45,8 @@ export interface RunHooks {
   ) => Promise<RunReferee>;
   /** Finds the earlier result that a step's proof compares with. */
   readonly findHistory?: StepContext["findHistory"];
+  /** Whether an inconclusive proof is final, so that the step stops polling. */
+  readonly isFinalProof?: StepContext["isFinalProof"];
   /** The recovery is measured. Not called if the run ended early or its target is gone. */
   readonly afterRecovery?: () => Promise<void>;
   /** Called however the run ended, while it still holds its claim on the cluster. */

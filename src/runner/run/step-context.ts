@@ -65,6 +65,7 @@ export function createStepContext(
     siteObserver: referee?.steps,
     whyKeep: referee?.whyKeep,
     findHistory: hooks.find((each) => each.findHistory)?.findHistory,
+    isFinalProof: (proof) => hooks.some((each) => each.isFinalProof?.(proof) === true),
     settled: [],
     holdEarlier: (steps, within) =>
       holdBetween({ playbook, watch, live: measure.live, journal, aborted: false }, steps, within),

@@ -54,6 +54,7 @@ export interface StepContext extends ActContext {
         signal: AbortSignal,
       ) => Promise<BackupHistory>)
     | undefined;
+  readonly isFinalProof?: (proof: Proof) => boolean;
   readonly checkContext: (expectation: Expectation) => Omit<CheckContext, "signal">;
   /** Switches probes to full rate and waits until each endpoint has been probed once. */
   readonly askEveryEndpoint?: (signal: AbortSignal) => Promise<void>;

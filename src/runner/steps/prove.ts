@@ -79,6 +79,7 @@ async function checkEffect(
   const effect: Effect = {
     fingerprint,
     prove: (seen) => bound.prove(before, seen, intent.state, evidence, history),
+    isFinal: context.isFinalProof,
     withinMs: drill.effectWithinMs ?? EFFECT_WITHIN_MS,
     reaction: reactionTime(context, prepared),
   };

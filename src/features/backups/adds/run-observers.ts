@@ -6,6 +6,7 @@ export const runObservers: readonly ObserveRun[] = [
     start: ({ journal }) => ({
       findHistory: (target, subject, evidence, signal) =>
         backupHistory({ journal, reportsDir, runId, offsite, target }, subject, evidence, signal),
+      isFinalProof: ({ backup }) => backup !== undefined,
     }),
   }),
 ];
