@@ -1,5 +1,5 @@
 // Features that etcd added in patch releases, for members that we only reach over the network.
-// Local binaries are probed directly (assets-probe.ts).
+// Local binaries are probed directly (etcd-probe.ts).
 
 /**
  * First patch release of each minor version with the feature. Later minors always have it. Source:

@@ -1,5 +1,5 @@
 // Takes a runbook stage by stage, and judges it by the cluster's health. Neither an exit code nor a
-// person's "done" can pass it. `measure/runbook/credit.ts` then weighs what people have said.
+// person's "done" can pass it. `measure/credit.ts` then weighs what people have said.
 
 import { blameOverload } from "../../../core/backup/overload.ts";
 import { recordField } from "../../../core/records/recorded.ts";

@@ -1,4 +1,4 @@
-// A data ledger in MySQL or MariaDB. Its session options are set at login, in clients/sql/mysql.ts.
+// A data ledger in MySQL or MariaDB. Its session options are set at login, in clients/mysql.ts.
 import { say } from "../../../../text/say.ts";
 import { type Dialect, type RunSql, type SideEffect, TABLE_PREFIX } from "./dialect.ts";
 
