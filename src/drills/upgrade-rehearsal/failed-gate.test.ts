@@ -54,7 +54,6 @@ async function run(target: Target, gate: string) {
     journal,
     target,
     home: "/nowhere",
-    reportsDir: "/nowhere",
     runId: started.run,
     playbook,
     registry,
