@@ -9,7 +9,6 @@ import { validateFiles, validatePlaybooks } from "../app/playbooks/validate.ts";
 import { recover as recoverRuns } from "../app/recover/recover.ts";
 import { loadRegistry } from "../app/registry.ts";
 import type { ReportStore, Uploaded } from "../app/report-store.ts";
-import { requireBuiltIn } from "../app/require-built-in.ts";
 import { loadApproval } from "../app/run/approval.ts";
 import { resolveReportsDir } from "../app/run/resolve-reports-dir.ts";
 import { NO_OVERRIDES, type RunDone, runMany, runsExit, worstExit } from "../app/run/run-many.ts";
@@ -18,6 +17,7 @@ import { namedTarget, parseTarget, resolveTarget } from "../app/target/use-targe
 import { loadVerifyKeys } from "../app/verify/keys.ts";
 import { resolveRunFolder, verifyEvidence } from "../app/verify/verify.ts";
 import { createError } from "../core/errors.ts";
+import { requireBuiltIn } from "../core/missing-feature.ts";
 import { EXIT } from "../core/outcome.ts";
 import { historyName } from "../core/records/subject.ts";
 import { featureReportStores } from "../features/joined/report-stores.ts";

@@ -8,3 +8,10 @@ export function missingFeature(what: string): FiredrillError {
     say`this build of Firedrill does not support ${what}`,
   );
 }
+
+/** The first of the features' `offers`. A build without one must refuse, not skip the work. */
+export function requireBuiltIn<T>(offers: readonly (T | undefined)[], what: string): T {
+  const offer = offers.find((each) => each !== undefined);
+  if (offer !== undefined) return offer;
+  throw missingFeature(what);
+}

@@ -4,9 +4,9 @@ import { bound, perform, plane } from "../../test/support/drill-steps.ts";
 import { contextFor, type MemoryOptions, memoryTarget } from "../../test/support/memory-target.ts";
 import { inVirtualTime } from "../../test/support/virtual-clock.ts";
 import { STEP_LABEL } from "../core/kube/client.ts";
-import { type KubeObject, type KubeResource } from "../core/kube/objects.ts";
-import { type Op } from "../core/operations/index.ts";
-import { type ClusterView } from "../core/target/view.ts";
+import type { KubeObject, KubeResource } from "../core/kube/objects.ts";
+import type { Op } from "../core/operations/index.ts";
+import type { ClusterView } from "../core/target/view.ts";
 
 interface Scene extends MemoryOptions {
   /** Operations that have already hit the cluster. */

@@ -16,7 +16,7 @@ import {
 import { join } from "node:path";
 import { createError } from "../core/errors.ts";
 import { refuseCrlf } from "../core/line-ends.ts";
-import { type Playbook } from "../core/playbook.ts";
+import type { Playbook } from "../core/playbook.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";

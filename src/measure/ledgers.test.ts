@@ -10,8 +10,8 @@ import {
 } from "../../test/support/judged-run.ts";
 import { saying } from "../../test/support/message-values.ts";
 import { type CrashOptions, RPO_0, SENTINEL_OK } from "../../test/support/synthetic-run.ts";
-import { type DataLedgerCheck } from "../core/data/data-ledger.ts";
-import { type ObjectiveSpec } from "../core/objective.ts";
+import type { DataLedgerCheck } from "../core/data/data-ledger.ts";
+import type { ObjectiveSpec } from "../core/objective.ts";
 
 const rows = probeRows({ "command-ledger rows": ALWAYS_UP, "postgres-ledger other": ALWAYS_UP });
 const mayLose = (limit: number, ...probes: string[]) =>

@@ -14,9 +14,9 @@ import {
   rto,
 } from "../../test/support/judged-run.ts";
 import { OLDEST_RULES, RPO_0, SENTINEL_OK, type Timed } from "../../test/support/synthetic-run.ts";
-import { type ObjectiveSpec } from "../core/objective.ts";
-import { type Op } from "../core/operations/index.ts";
-import { type SentinelCheck } from "../core/records/event.ts";
+import type { ObjectiveSpec } from "../core/objective.ts";
+import type { Op } from "../core/operations/index.ts";
+import type { SentinelCheck } from "../core/records/event.ts";
 
 /** One second of writes, give or take the writer's 50 ms. */
 const LOST = { ...SENTINEL_OK, lost: 20, lostMs: 1000, lostFromMs: 9000 };

@@ -22,8 +22,8 @@ import {
   SENTINEL_OK,
   type Timed,
 } from "../../test/support/synthetic-run.ts";
-import { type ObjectiveSpec } from "../core/objective.ts";
-import { type Reach } from "../core/records/reach.ts";
+import type { ObjectiveSpec } from "../core/objective.ts";
+import type { Reach } from "../core/records/reach.ts";
 
 const blind =
   (fromMs: number, toMs: number): Behaviour =>

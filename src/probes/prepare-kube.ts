@@ -13,7 +13,7 @@ import { deadline } from "../util/clock.ts";
 import { randomHex } from "../util/random.ts";
 import { probes } from "./index.ts";
 import { probers } from "./probers/index.ts";
-import { type OpenKube, type Trial } from "./probers/prober.ts";
+import type { OpenKube, Trial } from "./probers/prober.ts";
 import type { PlannedRow } from "./rows.ts";
 
 /**

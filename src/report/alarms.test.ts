@@ -8,7 +8,7 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import { lifelineType } from "../core/probe.ts";
 import type { AlarmSeen } from "../core/records/alarm.ts";
 import type { EventBody } from "../core/records/event.ts";
-import { type RunRecord } from "../core/records/record.ts";
+import type { RunRecord } from "../core/records/record.ts";
 import { CHINESE } from "../text/languages.ts";
 import { ENGLISH, type Language } from "../text/say.ts";
 import { renderHtml, renderSummary } from "./run/document.ts";

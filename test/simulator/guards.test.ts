@@ -2,11 +2,11 @@
 // beside it.
 import { expect, test } from "vitest";
 import { createError } from "../../src/core/errors.ts";
-import { type Playbook } from "../../src/core/playbook.ts";
-import { type RunEvent } from "../../src/core/records/event.ts";
-import { type Target } from "../../src/core/target/target.ts";
+import type { Playbook } from "../../src/core/playbook.ts";
+import type { RunEvent } from "../../src/core/records/event.ts";
+import type { Target } from "../../src/core/target/target.ts";
 import { approvalUsedBy } from "../../src/runner/guards/used-approvals.ts";
-import { type RunOptions } from "../../src/runner/run-options.ts";
+import type { RunOptions } from "../../src/runner/run-options.ts";
 import { say } from "../../src/text/say.ts";
 import { CURRENT_RULES } from "../support/synthetic-run.ts";
 import { loggingPrecautions } from "../support/watched-run.ts";

@@ -5,12 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { createError } from "../../src/core/errors.ts";
-import { type Op } from "../../src/core/operations/index.ts";
-import type { EventBody } from "../../src/core/records/event.ts";
-import { type StepIntent } from "../../src/core/records/event.ts";
+import type { Op } from "../../src/core/operations/index.ts";
+import type { EventBody, StepIntent } from "../../src/core/records/event.ts";
 import type { Precautions } from "../../src/core/target/precautions.ts";
-import type { Target } from "../../src/core/target/target.ts";
-import { type Residue } from "../../src/core/target/target.ts";
+import type { Residue, Target } from "../../src/core/target/target.ts";
 import { createJournal, readJournal } from "../../src/journal/journal.ts";
 import { ledgerFile } from "../../src/journal/ledger.ts";
 import { type ActiveRun, exactUndoFile, listActive, openActive } from "../../src/runner/state.ts";
@@ -21,7 +19,7 @@ import {
   needsMachines,
   recoverRun,
 } from "../../src/runner/undo/recover.ts";
-import { type RecoverOptions } from "../../src/runner/undo/sweep.ts";
+import type { RecoverOptions } from "../../src/runner/undo/sweep.ts";
 import { messageText, say, type Text } from "../../src/text/say.ts";
 import { bootId } from "../../src/util/process-identity.ts";
 import { memoryTarget } from "../support/memory-target.ts";

@@ -1,10 +1,10 @@
 // Playbooks and findings, for tests of guards.
 import { assertions } from "../../src/assertions/index.ts";
-import { type Playbook, type Registry } from "../../src/core/playbook.ts";
+import type { Playbook, Registry } from "../../src/core/playbook.ts";
 import { drills } from "../../src/drills/index.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";
 import { probes } from "../../src/probes/index.ts";
-import { type GuardFinding } from "../../src/runner/guards/finding.ts";
+import type { GuardFinding } from "../../src/runner/guards/finding.ts";
 
 export const FULL_REGISTRY: Registry = { drills, assertions, probes };
 

@@ -7,7 +7,7 @@ import {
   type AuditedAttempt,
   auditAttempts,
 } from "../../src/features/audit/report/controls/attempts.ts";
-import { type IndexEntry } from "../../src/features/audit/report/history/attempts.ts";
+import type { IndexEntry } from "../../src/features/audit/report/history/attempts.ts";
 import {
   type IndexInput,
   type IndexModel,

@@ -1,7 +1,7 @@
 // Helpers for tests of the Kubernetes probes: a sample context, and openers for the fake API.
 import type { KubeWatchHandlers } from "../../src/core/kube/client.ts";
 import type { KubeObject } from "../../src/core/kube/objects.ts";
-import { type OpenKube, type SampleContext } from "../../src/probes/probers/prober.ts";
+import type { OpenKube, SampleContext } from "../../src/probes/probers/prober.ts";
 import type { FakeKube } from "./fake-kube.ts";
 
 const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];

@@ -1,4 +1,4 @@
-import { type FaultWatch } from "../../src/runner/watch/faults.ts";
+import type { FaultWatch } from "../../src/runner/watch/faults.ts";
 
 /** For tests of a step in which nothing ends a fault early. */
 export const lastingFaults: FaultWatch = {

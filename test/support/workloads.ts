@@ -1,5 +1,5 @@
-import { type Workload } from "../../src/core/kube/objects.ts";
-import { type Labels } from "../../src/core/kube/workload-status.ts";
+import type { Workload } from "../../src/core/kube/objects.ts";
+import type { Labels } from "../../src/core/kube/workload-status.ts";
 
 /** A Deployment with a healthy status. */
 export function healthyDeployment(

@@ -1,4 +1,6 @@
 // Plans one playbook against a live target without changing it.
+
+import { requireBuiltIn } from "../../core/missing-feature.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Registry } from "../../core/playbook.ts";
@@ -14,7 +16,6 @@ import { previewRun } from "../../runner/plan/preview.ts";
 import type { Text } from "../../text/say.ts";
 import { emit, type Io } from "../io.ts";
 import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
-import { requireBuiltIn } from "../require-built-in.ts";
 import { specFor } from "../target/target-spec.ts";
 import { type TargetRequest, useTarget } from "../target/use-target.ts";
 import { writePlanFile } from "./plan-file.ts";

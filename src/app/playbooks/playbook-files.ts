@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
+import { requireBuiltIn } from "../../core/missing-feature.ts";
 import type { MethodStep, Playbook, Problem } from "../../core/playbook.ts";
 import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
 import type { Parsed, PlaybookFile } from "../../playbook/parse.ts";
@@ -12,7 +13,6 @@ import { unknownSourceProblem } from "../../playbook/sources.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
-import { requireBuiltIn } from "../require-built-in.ts";
 
 /**
  * Returns the playbook with absolute file paths, or the problems with those files. Parse problems

@@ -1,10 +1,10 @@
 import { isExampleSource } from "../../core/example-source.ts";
+import { requireBuiltIn } from "../../core/missing-feature.ts";
 import type { Problem } from "../../core/playbook.ts";
 import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
 import type { Io } from "../io.ts";
 import { loadRegistry } from "../registry.ts";
-import { requireBuiltIn } from "../require-built-in.ts";
 import { type LoadedPlaybook, parseAll, readNamedPlaybooks } from "./load-playbooks.ts";
 import { hasRunbook } from "./people.ts";
 import type { ValidatedFile, ValidatedFiles } from "./playbook-loader.ts";

@@ -2,6 +2,7 @@
 // target.
 
 import { createError, errorText } from "../../core/errors.ts";
+import { requireBuiltIn } from "../../core/missing-feature.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { historyName } from "../../core/records/subject.ts";
@@ -15,7 +16,6 @@ import { joinTexts } from "../../text/lists.ts";
 import { type Language, type Message, say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
-import { requireBuiltIn } from "../require-built-in.ts";
 import { signerIfUsable } from "../signing.ts";
 import { describedClusters } from "../target/described-clusters.ts";
 import { openTarget } from "../target/open-target.ts";

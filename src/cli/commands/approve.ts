@@ -1,8 +1,8 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../app/io.ts";
 import type { SavedPlan } from "../../app/plan/plan-file.ts";
-import { requireBuiltIn } from "../../app/require-built-in.ts";
 import { createError } from "../../core/errors.ts";
+import { requireBuiltIn } from "../../core/missing-feature.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { featureSuiteRunners } from "../../features/joined/suite-runners.ts";
 import { say } from "../../text/say.ts";

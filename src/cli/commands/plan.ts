@@ -1,7 +1,7 @@
 import type { Io } from "../../app/io.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { requireBuiltIn } from "../../app/require-built-in.ts";
+import { requireBuiltIn } from "../../core/missing-feature.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { featureSuiteRunners } from "../../features/joined/suite-runners.ts";
 import { freshSeed } from "../../util/random.ts";

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { comparisonSchema, databaseCheck } from "../backup/restore-options.ts";
 import { volumeAccess, volumePermissions, volumePlace } from "../backup/volume-access.ts";
-import { type Permission } from "../kube/permission.ts";
+import type { Permission } from "../kube/permission.ts";
 import { type Known, operation, tag } from "./define.ts";
 
 const rehearsal = {

@@ -3,7 +3,7 @@
 import type { ReadContext } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
 import { isPodHealthy, type Pod } from "../../core/kube/objects.ts";
-import { type ClusterView } from "../../core/target/view.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { listNodePods } from "../shared/kube/kube.ts";
 import { canEnter, readyNodes, requireMachines } from "../shared/nodes.ts";

@@ -29,8 +29,7 @@ import {
   keepWebhooks,
   keepWorkload,
 } from "./keep.ts";
-import type { BackupSummary, ClusterSnapshot, RestoreResult } from "./seen.ts";
-import { type KitCheck } from "./seen.ts";
+import type { BackupSummary, ClusterSnapshot, KitCheck, RestoreResult } from "./seen.ts";
 
 /** Data that only the caller has, from files on this machine. */
 export interface OutsideCluster {

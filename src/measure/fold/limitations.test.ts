@@ -23,7 +23,7 @@ import {
   SENTINEL_OK,
   type Timed,
 } from "../../../test/support/synthetic-run.ts";
-import { type Op } from "../../core/operations/index.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { judgeBackup } from "../../features/backups/core/verdict.ts";
 
 const USUAL = [

@@ -19,7 +19,7 @@ import {
   type OpTable,
   sameEntry,
 } from "../op-table.ts";
-import { type KubeCalls, type KubeOp } from "./calls.ts";
+import type { KubeCalls, KubeOp } from "./calls.ts";
 import { deleteCanaries } from "./canaries.ts";
 import type { KubeOpContext } from "./context.ts";
 import { cordon } from "./cordon.ts";

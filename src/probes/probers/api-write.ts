@@ -3,7 +3,7 @@ import { SAMPLE } from "../../core/probe.ts";
 import { counterCanary } from "./canary.ts";
 import { sampledConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import { openLanes } from "./lanes.ts";
-import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
+import type { OpenKube, Prober, SampleContext } from "./prober.ts";
 
 /** Writes one of the row's own ConfigMaps. */
 export function apiWriteProber(context: SampleContext, open: OpenKube = openKube): Prober {

@@ -7,7 +7,7 @@ import { deferred } from "../../util/deferred.ts";
 import { type Canary, type CanaryOwner, ROW_LABEL } from "./canary.ts";
 import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import { openLanes } from "./lanes.ts";
-import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
+import type { OpenKube, Prober, SampleContext } from "./prober.ts";
 
 /** The generation that a sample waits for, and the highest one observed since it began. */
 interface Waiter {

@@ -9,7 +9,7 @@ import { groupBy } from "../../util/group-by.ts";
 import { type Following, follow } from "./follow.ts";
 import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import { isLeaseHeld, noteLease, type ObservedLease } from "./lease-clock.ts";
-import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
+import type { OpenKube, Prober, SampleContext } from "./prober.ts";
 import { followWorkloads } from "./workloads.ts";
 
 const HTTP_OK = 200;

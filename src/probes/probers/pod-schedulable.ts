@@ -6,7 +6,7 @@ import { SAMPLE } from "../../core/probe.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deferred } from "../../util/deferred.ts";
 import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
-import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
+import type { OpenKube, Prober, SampleContext } from "./prober.ts";
 
 /** Labels a pod with its row, so that each row watches only its own. */
 const PROBE_LABEL = "firedrill.dev/probe";

@@ -1,5 +1,5 @@
 import type { DataLedgerCheck } from "../../core/data/data-ledger.ts";
-import { type KubeClient, type KubeConnection } from "../../core/kube/client.ts";
+import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
 import { SAMPLE, type SampleCode, statusCode } from "../../core/probe.ts";
 import type { Sample } from "../../core/records/event.ts";

@@ -8,7 +8,7 @@ import { FRONT } from "../rows.ts";
 import { type Counter, counterCanary, ROW_LABEL } from "./canary.ts";
 import { requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import { openLanes } from "./lanes.ts";
-import { type OpenKube, type Prober, type SampleContext } from "./prober.ts";
+import type { OpenKube, Prober, SampleContext } from "./prober.ts";
 
 /**
  * Writes a number and waits for the watch on this row's server to deliver it. Only events count,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { rulings } from "../../../test/support/guarded.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { saying } from "../../../test/support/message-values.ts";
-import { type Plan } from "../../core/plan.ts";
+import type { Plan } from "../../core/plan.ts";
 import { checkApproved, checkConsent, checkTarget } from "./target-guards.ts";
 
 test.each([

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { rulings } from "../../../test/support/guarded.ts";
 import { saying } from "../../../test/support/message-values.ts";
 import { createError } from "../../core/errors.ts";
-import { type Target } from "../../core/target/target.ts";
+import type { Target } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { checkFreeze } from "./freeze-guards.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { FULL_REGISTRY, playbookWith, rulings } from "../../../test/support/guarded.ts";
 import { saying } from "../../../test/support/message-values.ts";
-import { type Playbook } from "../../core/playbook.ts";
+import type { Playbook } from "../../core/playbook.ts";
 import { checkMeasurable, measurableLimits } from "./measurable.ts";
 
 const { signal } = new AbortController();

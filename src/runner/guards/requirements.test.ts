@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { FULL_REGISTRY, playbookWith, rulings } from "../../../test/support/guarded.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { saying } from "../../../test/support/message-values.ts";
-import { type Plan } from "../../core/plan.ts";
+import type { Plan } from "../../core/plan.ts";
 import {
   checkAttended,
   checkBlastRadius,

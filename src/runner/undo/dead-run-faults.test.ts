@@ -5,13 +5,13 @@ import { expect, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { scratchFolder } from "../../../test/support/scratch-folder.ts";
 import { intent, runStarted } from "../../../test/support/synthetic-run.ts";
-import { type Op } from "../../core/operations/index.ts";
-import { type EventBody, type RunStarted, type StepIntent } from "../../core/records/event.ts";
-import { type UndoTimerState } from "../../core/target/target.ts";
-import { type Writers } from "../../features/sites/runner/writers.ts";
+import type { Op } from "../../core/operations/index.ts";
+import type { EventBody, RunStarted, StepIntent } from "../../core/records/event.ts";
+import type { UndoTimerState } from "../../core/target/target.ts";
+import type { Writers } from "../../features/sites/runner/writers.ts";
 import { createJournal } from "../../journal/journal.ts";
 import { say } from "../../text/say.ts";
-import { type ActiveRun } from "../state.ts";
+import type { ActiveRun } from "../state.ts";
 import { assessDeadRun } from "./dead-run.ts";
 
 interface Scene {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
-import { type Op } from "../../core/operations/index.ts";
-import { type Residue } from "../../core/target/target.ts";
+import type { Op } from "../../core/operations/index.ts";
+import type { Residue } from "../../core/target/target.ts";
 import { removeLateKeys } from "./late-keys.ts";
 
 const DELETE: Op = { op: "etcd.deletePrefix", prefix: "/firedrill/old/" };

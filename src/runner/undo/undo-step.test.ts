@@ -4,12 +4,12 @@ import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { saying } from "../../../test/support/message-values.ts";
 import { intent } from "../../../test/support/synthetic-run.ts";
 import { inVirtualTime } from "../../../test/support/virtual-clock.ts";
-import { type Op } from "../../core/operations/index.ts";
-import { type EventBody, type StepIntent } from "../../core/records/event.ts";
-import { type Target, type UndoTimerState } from "../../core/target/target.ts";
-import { type Journal } from "../../journal/journal.ts";
+import type { Op } from "../../core/operations/index.ts";
+import type { EventBody, StepIntent } from "../../core/records/event.ts";
+import type { Target, UndoTimerState } from "../../core/target/target.ts";
+import type { Journal } from "../../journal/journal.ts";
 import { monoMs } from "../../util/clock.ts";
-import { type ActContext } from "../acts.ts";
+import type { ActContext } from "../acts.ts";
 import { disarm, unblockUndos, undoStep } from "./undo.ts";
 
 const { signal } = new AbortController();

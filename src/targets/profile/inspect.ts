@@ -11,7 +11,7 @@ import {
 } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { type NodeMachine } from "../../nodes/access/node-access.ts";
+import type { NodeMachine } from "../../nodes/access/node-access.ts";
 import { unsupportedReason } from "../../nodes/access/pod/refusals.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { messageText } from "../../text/say.ts";

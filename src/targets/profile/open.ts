@@ -22,7 +22,7 @@ import type { CheckedMachine } from "./machines.ts";
 import { allMemories, clusterDir, type KnownNode, writeMemory } from "./memory.ts";
 import { hostsRunner } from "./own-cluster.ts";
 import { targetPermissions } from "./permissions.ts";
-import { type Profile } from "./profile.ts";
+import type { Profile } from "./profile.ts";
 import { openProfileWorkers } from "./profile-workers.ts";
 import { type FirstRead, readProfileState, readStateHurriedly } from "./read-state.ts";
 import { effectiveRules } from "./rules.ts";

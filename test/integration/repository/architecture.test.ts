@@ -134,11 +134,9 @@ test("the core imports no feature, and a feature only those that the list gives 
   const problems = files.flatMap((file) => {
     const own = featureOf(file);
     if (own === "joined") return [];
-    const allowed = [undefined, "joined", own, ...(FEATURES[own ?? ""] ?? [])];
+    const allowed = new Set([undefined, "joined", own, ...(FEATURES[own ?? ""] ?? [])]);
     return listImports(file)
-      .filter(
-        (name) => name.startsWith(".") && !allowed.includes(featureOf(join(dirname(file), name))),
-      )
+      .filter((name) => name.startsWith(".") && !allowed.has(featureOf(join(dirname(file), name))))
       .map((name) => `${file} imports ${name}`);
   });
   expect(problems).toEqual([]);

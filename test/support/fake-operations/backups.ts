@@ -1,5 +1,5 @@
 import type { backupOperations } from "../../../src/core/operations/backups.ts";
-import { type rebuildOperations } from "../../../src/core/operations/rebuild.ts";
+import type { rebuildOperations } from "../../../src/core/operations/rebuild.ts";
 import { finding, QUESTIONS } from "../../../src/features/backups/core/inspection.ts";
 import { sha256 } from "../../../src/util/digest.ts";
 import { goodInspection, goodRebuild } from "../inspections.ts";

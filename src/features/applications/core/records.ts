@@ -1,6 +1,6 @@
 // What a run records about each workload of a team's application, and its result for each.
 
-import { type WorkloadTraits } from "../../../core/application/workload-traits.ts";
+import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { FromMessage } from "../../../core/records/recorded.ts";
 

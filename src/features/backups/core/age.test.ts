@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { goodInspection, hoursAgo } from "../../../../test/support/inspections.ts";
 import { judgeAge } from "./age.ts";
-import { type BackupInspection } from "./inspection.ts";
+import type { BackupInspection } from "./inspection.ts";
 
 const PAUSED = { name: "nightly", intervalMs: null, paused: true };
 

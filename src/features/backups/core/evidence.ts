@@ -1,7 +1,7 @@
 // Results of a backup rehearsal, produced by `backup.rehearse` and read by reports.
 import { z } from "zod";
 import { messageShape } from "../../../core/backup/message-shape.ts";
-import { type Comparison } from "../../../core/backup/restore-options.ts";
+import type { Comparison } from "../../../core/backup/restore-options.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { rehearsesSnapshot } from "../../../core/operations/results.ts";
 import type { Act } from "../../../core/records/event.ts";

@@ -1,7 +1,7 @@
 // One verdict for every kind of backup: five questions, each answered yes, no, or could not check.
 // A yes requires a "yes" finding.
 import { z } from "zod";
-import { type EarlierRehearsal } from "../../../core/drill.ts";
+import type { EarlierRehearsal } from "../../../core/drill.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { judgeAge } from "./age.ts";
 import { contentShape, judgeContents } from "./contents.ts";

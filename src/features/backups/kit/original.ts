@@ -1,6 +1,6 @@
 // Facts about the original cluster, gathered in one pass over its objects.
 
-import { type Sighting } from "../../../clients/kube/inventory.ts";
+import type { Sighting } from "../../../clients/kube/inventory.ts";
 import { createError } from "../../../core/errors.ts";
 import { type AnyObject, getObjects, getPath, getString } from "../../../core/kube/api-signs.ts";
 import { chooseLayout, resolveLayout } from "../../../nodes/layouts/index.ts";

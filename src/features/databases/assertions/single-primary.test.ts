@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import { targetWith } from "../../../../test/support/kube-checks.ts";
 import { inVirtualTime } from "../../../../test/support/virtual-clock.ts";
-import { type KubeObject } from "../../../core/kube/objects.ts";
+import type { KubeObject } from "../../../core/kube/objects.ts";
 import { sleep } from "../../../util/clock.ts";
 import { singlePrimary } from "./single-primary.ts";
 

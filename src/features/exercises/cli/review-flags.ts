@@ -2,7 +2,7 @@
 
 import type { ParsedOptions } from "../../../cli/command.ts";
 import { createError } from "../../../core/errors.ts";
-import { type Proposal } from "../../../core/records/proposal.ts";
+import type { Proposal } from "../../../core/records/proposal.ts";
 import { say } from "../../../text/say.ts";
 import {
   DECISIONS,

@@ -13,7 +13,7 @@ import { counted, type Language, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { diffRunbooks, type RunbookDiff } from "../../runbooks/measure/compare.ts";
 import type { DrillRecord, FoldedExercise } from "../core/records/exercise-record.ts";
-import { type Review, type ReviewFinding } from "../core/records/review.ts";
+import type { Review, ReviewFinding } from "../core/records/review.ts";
 import type { Runs } from "../measure/fold.ts";
 import { limitRemarks } from "./audit.ts";
 

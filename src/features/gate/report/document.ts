@@ -19,7 +19,7 @@ import { markup } from "../../../report/html/markup.ts";
 import { layOutOpening, type Opening } from "../../../report/opening/opening.ts";
 import { reword } from "../../../text/layout.ts";
 import { type Language, say } from "../../../text/say.ts";
-import { type ComparedObjective, type Comparison, type GateVerdict } from "./comparison.ts";
+import type { ComparedObjective, Comparison, GateVerdict } from "./comparison.ts";
 import { PLOT_STYLE, pointsPlot } from "./plot.ts";
 import {
   COLUMNS,

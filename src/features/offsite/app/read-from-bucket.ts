@@ -9,7 +9,7 @@ import { createError, FiredrillError } from "../../../core/errors.ts";
 import { ledgerFile } from "../../../journal/ledger.ts";
 import { reword } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
-import { type Bucket } from "../../buckets/clients/bucket.ts";
+import type { Bucket } from "../../buckets/clients/bucket.ts";
 import { clusterPage } from "../core/records/bucket-records.ts";
 import { pullReports, pushChanges } from "../pull.ts";
 import { readClusterSchedule } from "../status.ts";

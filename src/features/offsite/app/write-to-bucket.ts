@@ -9,7 +9,7 @@ import { messageText, say, type Text } from "../../../text/say.ts";
 import { parseDuration } from "../../../util/duration.ts";
 import { redact } from "../../../util/redact.ts";
 import { type Bucket, openBucket } from "../../buckets/clients/bucket.ts";
-import { type Attempt } from "../core/records/bucket-records.ts";
+import type { Attempt } from "../core/records/bucket-records.ts";
 import {
   adoptWriter,
   newWriter,

@@ -1,6 +1,6 @@
 // Predictions for the loss or drain of nodes, and their comparison with a drill.
 import { z } from "zod";
-import { type NodeFault } from "../../../core/planning/node-fault.ts";
+import type { NodeFault } from "../../../core/planning/node-fault.ts";
 
 /** Worst first. A workload that is not listed is unaffected. */
 export const ANSWERS = [

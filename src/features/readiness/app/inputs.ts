@@ -1,7 +1,7 @@
 // Inputs of `firedrill check` besides the cluster state: baseline, backups and past restore drills.
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { type Io } from "../../../app/io.ts";
+import type { Io } from "../../../app/io.ts";
 import { createError, FiredrillError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { hasBucketScheme } from "../../../util/files/bucket-address.ts";

@@ -30,7 +30,7 @@ import { counted, type Language, say, type Text } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { PREDICTION_STYLE, predictionSections } from "../../predictions/report/sections.ts";
 import { describeMethod } from "../../predictions/report/text.ts";
-import { type ReadinessFinding, type ReadinessReport, type Severity } from "../core/records.ts";
+import type { ReadinessFinding, ReadinessReport, Severity } from "../core/records.ts";
 import {
   checkedTarget,
   describeScope,

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { emptyOriginal } from "../../backups/kit/original.ts";
-import { type CheckContext } from "../levels/checks.ts";
+import type { CheckContext } from "../levels/checks.ts";
 import { startClimb } from "../levels/climb.ts";
 import { sealAndStock } from "../prepare.ts";
-import { type NewNodes } from "./new-nodes.ts";
+import type { NewNodes } from "./new-nodes.ts";
 import { requireSealed, resolveMirror, sealNodes } from "./seal.ts";
-import { type Stock } from "./stock.ts";
+import type { Stock } from "./stock.ts";
 
 const { signal } = new AbortController();
 const TAG = "fd-ab12-1";

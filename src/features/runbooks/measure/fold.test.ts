@@ -8,9 +8,9 @@ import {
   runbookRun,
 } from "../../../../test/support/runbook-run.ts";
 import { crashRun, down, RPO_0, SENTINEL_OK } from "../../../../test/support/synthetic-run.ts";
-import { type ObjectiveSpec } from "../../../core/objective.ts";
+import type { ObjectiveSpec } from "../../../core/objective.ts";
 import { judge } from "../../../measure/fold/fold.ts";
-import { type RunbookStarted } from "../core/records/runbook.ts";
+import type { RunbookStarted } from "../core/records/runbook.ts";
 
 const INTACT = { head: "h".repeat(64), problem: null };
 

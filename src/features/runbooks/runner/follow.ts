@@ -4,7 +4,7 @@
 import { blameOverload } from "../../../core/backup/overload.ts";
 import { recordField } from "../../../core/records/recorded.ts";
 import { commandBlocks, type RunbookStep } from "../../../core/runbook/document.ts";
-import { type DeferredProof } from "../../../runner/steps/context.ts";
+import type { DeferredProof } from "../../../runner/steps/context.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
 import { formatDuration } from "../../../util/duration.ts";

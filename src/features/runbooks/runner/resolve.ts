@@ -8,7 +8,7 @@ import {
   RUNNER,
   type ValueSource,
 } from "../../../core/runbook/settings.ts";
-import { type NewMachines } from "../../../core/target/target.ts";
+import type { NewMachines } from "../../../core/target/target.ts";
 import { type ClusterView, membersOn } from "../../../core/target/view.ts";
 import { say } from "../../../text/say.ts";
 import { type Json, ownField } from "../../../util/json.ts";

@@ -15,7 +15,7 @@ import {
   intent,
   type Timed,
 } from "../../../../test/support/synthetic-run.ts";
-import { type SiteRole } from "../core/records.ts";
+import type { SiteRole } from "../core/records.ts";
 
 /**
  * Roles as "SECOND SITE ROLE". At first "a" writes and "b" follows. The fault comes at 10 s, and

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type RunEvent } from "../../../core/records/event.ts";
+import type { RunEvent } from "../../../core/records/event.ts";
 import { isSwitchUnfinished } from "./progress.ts";
 
 const event = (type: string, data: object) => ({ type, data }) as RunEvent;

@@ -6,14 +6,14 @@ import {
   SITES,
   type SiteName,
 } from "../../../../test/simulator/model/sites.ts";
-import { type World } from "../../../../test/simulator/model/world.ts";
+import type { World } from "../../../../test/simulator/model/world.ts";
 import { FULL_REGISTRY, playbookWith } from "../../../../test/support/guarded.ts";
 import { intent } from "../../../../test/support/synthetic-run.ts";
 import { inVirtualTime } from "../../../../test/support/virtual-clock.ts";
-import { type MethodStep } from "../../../core/playbook.ts";
-import { type EventBody, type StepIntent } from "../../../core/records/event.ts";
-import { type ProbeEvents } from "../../../probes/client.ts";
-import { type Live } from "../../../runner/live.ts";
+import type { MethodStep } from "../../../core/playbook.ts";
+import type { EventBody, StepIntent } from "../../../core/records/event.ts";
+import type { ProbeEvents } from "../../../probes/client.ts";
+import type { Live } from "../../../runner/live.ts";
 import { messageText, type Text } from "../../../text/say.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { createReferee, type RefereeOptions } from "./referee.ts";

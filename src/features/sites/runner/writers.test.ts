@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { scratchFolder } from "../../../../test/support/scratch-folder.ts";
 import { intent } from "../../../../test/support/synthetic-run.ts";
 import { inVirtualTime } from "../../../../test/support/virtual-clock.ts";
-import { type EventBody } from "../../../core/records/event.ts";
+import type { EventBody } from "../../../core/records/event.ts";
 import { createJournal } from "../../../journal/journal.ts";
 import { messageText } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";

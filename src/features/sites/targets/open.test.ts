@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { memoryTarget } from "../../../../test/support/memory-target.ts";
 import { loggingPrecautions } from "../../../../test/support/watched-run.ts";
-import { type Target } from "../../../core/target/target.ts";
+import type { Target } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 import { openSites } from "./open.ts";
 

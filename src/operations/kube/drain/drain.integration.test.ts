@@ -14,7 +14,7 @@ import {
   QUICK,
   refusal,
 } from "../../../../test/support/drain.ts";
-import { type FakeKube } from "../../../../test/support/fake-kube.ts";
+import type { FakeKube } from "../../../../test/support/fake-kube.ts";
 import { reports } from "../../../../test/support/message-values.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";

@@ -17,13 +17,13 @@ import {
 import type { Permission } from "../../../core/kube/permission.ts";
 import { rawOrThrow } from "../../../core/patient-kube.ts";
 import { joinClauses } from "../../../core/records/recorded.ts";
-import {
-  type Circumstances,
-  type Claim,
-  type Claimant,
-  type ClockOffset,
-  type Precautions,
-  type Unread,
+import type {
+  Circumstances,
+  Claim,
+  Claimant,
+  ClockOffset,
+  Precautions,
+  Unread,
 } from "../../../core/target/precautions.ts";
 import { enteredMachines } from "../../../nodes/access/node-access.ts";
 import { say, type Text } from "../../../text/say.ts";

@@ -3,7 +3,7 @@
 import { escapeMarkdown } from "../../../../report/html/escape.ts";
 import { plural } from "../../../../text/count.ts";
 import { messageText, type Text } from "../../../../text/say.ts";
-import { type IndexRow } from "../../report/history/attempts.ts";
+import type { IndexRow } from "../../report/history/attempts.ts";
 import { outcomesText } from "../../report/history/playbook.ts";
 
 export interface PackFacts {

@@ -9,7 +9,7 @@ import { plural } from "../../../../text/count.ts";
 import { ENGLISH, messageText } from "../../../../text/say.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import { outcomesText, relativeLink } from "../history/playbook.ts";
-import { type AuditedAttempt, type Topics } from "./attempts.ts";
+import type { AuditedAttempt, Topics } from "./attempts.ts";
 import { CONTROLS, type Control } from "./controls.ts";
 import { TRAIT_TEXT } from "./traits.ts";
 

@@ -14,7 +14,7 @@ import { createError } from "../../../../core/errors.ts";
 import { EXIT } from "../../../../core/outcome.ts";
 import type { Playbook } from "../../../../core/playbook.ts";
 import type { Invocation } from "../../../../core/records/invocation.ts";
-import { type PlaybookTexts } from "../../../../playbook/read.ts";
+import type { PlaybookTexts } from "../../../../playbook/read.ts";
 import { say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { parseDuration } from "../../../../util/duration.ts";

@@ -1,7 +1,7 @@
 // Checks the contents of a restored PostgreSQL server.
 
 import { z } from "zod";
-import { type DatabaseCheck } from "../../../../core/backup/restore-options.ts";
+import type { DatabaseCheck } from "../../../../core/backup/restore-options.ts";
 import { errorText } from "../../../../core/errors.ts";
 import { counted, messageText, say } from "../../../../text/say.ts";
 import { parseJson } from "../../../../util/json.ts";

@@ -15,7 +15,7 @@ import {
   verifySnapshot,
 } from "../../../../operations/etcd/snapshot/verify.ts";
 import type { RehearsalPrograms } from "../../../../operations/offline/rehearsal-programs.ts";
-import { type EtcdTools } from "../../../../system/assets/etcd-probe.ts";
+import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import { counted, messageText, say } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { monoMs, wallNow } from "../../../../util/clock.ts";
@@ -30,7 +30,7 @@ import { chooseEtcd, type EtcdChoice } from "./choose-etcd.ts";
 import { type ReadContents, readContents } from "./contents.ts";
 import { countAmounts, judgeServed } from "./findings.ts";
 import { judgeKit, judgeLockedSecrets } from "./kit.ts";
-import { type OnObject } from "./objects.ts";
+import type { OnObject } from "./objects.ts";
 import { isFull, judgeSpace, readStoredQuota, type SnapshotSpace } from "./snapshot-space.ts";
 import { readStoredCluster, type StoredCluster } from "./stored.ts";
 import { readStoredSetup } from "./stored-setup.ts";

@@ -3,7 +3,7 @@
 import { openDatabase } from "../../../../clients/etcd/database.ts";
 import type { ScratchMember } from "../../../../operations/etcd/scratch/member.ts";
 import { say } from "../../../../text/say.ts";
-import { type BackupContents } from "../../core/evidence.ts";
+import type { BackupContents } from "../../core/evidence.ts";
 import { type BackupFinding, finding } from "../../core/inspection.ts";
 import { checkKit } from "../../kit.ts";
 import { readSystemSetting, type StoredCluster } from "./stored.ts";

@@ -10,7 +10,7 @@ import { THIS_MACHINE } from "../../../../core/target/need.ts";
 import { readPacking } from "../../../../operations/etcd/backup.ts";
 import { RESTORE_TOOL, SCRATCH_LOG_BYTES } from "../../../../operations/etcd/snapshot/needs.ts";
 import type { Found, NeedCheck } from "../../../../operations/need-checks.ts";
-import { type BackupOp, type OfflineContext } from "../../../../operations/offline/context.ts";
+import type { BackupOp, OfflineContext } from "../../../../operations/offline/context.ts";
 import type { OpEntry } from "../../../../operations/op-table.ts";
 import { findFile, needsSpace } from "../../../../operations/runner-needs.ts";
 import { snapshotTool } from "../../../../system/assets/etcd.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type DataLedgerTable, type Dialect } from "./dialect.ts";
+import type { DataLedgerTable, Dialect } from "./dialect.ts";
 import { refuseSideEffects } from "./sql-store.ts";
 
 const effects = ["trigger mail", "publication all"].map((name) => ({

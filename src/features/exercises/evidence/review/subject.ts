@@ -1,7 +1,7 @@
 // The subject of a review, which is a run or an exercise.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Proposal } from "../../../../core/records/proposal.ts";
+import type { Proposal } from "../../../../core/records/proposal.ts";
 import type { RunRecord } from "../../../../core/records/record.ts";
 import { messageText } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";

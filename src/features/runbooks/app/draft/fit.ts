@@ -6,7 +6,7 @@ import { loadRegistry } from "../../../../app/registry.ts";
 import { createError } from "../../../../core/errors.ts";
 import { votingMembers } from "../../../../core/etcd/voters.ts";
 import type { Target } from "../../../../core/target/target.ts";
-import { type ClusterView } from "../../../../core/target/view.ts";
+import type { ClusterView } from "../../../../core/target/view.ts";
 import { type Resolved, resolveDrill } from "../../../../runner/plan/resolve-drill.ts";
 import { readCluster } from "../../../../runner/recheck.ts";
 import { joinTexts } from "../../../../text/lists.ts";

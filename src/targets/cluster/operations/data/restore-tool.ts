@@ -8,7 +8,7 @@ import { minorVersion } from "../../../../core/versions.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { queryNode, runReadOnly, runScript } from "../../../../nodes/access/run-script.ts";
 import { snapshotTool } from "../../../../system/assets/etcd.ts";
-import { type EtcdTools } from "../../../../system/assets/etcd-probe.ts";
+import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";

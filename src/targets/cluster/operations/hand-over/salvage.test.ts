@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { DAMAGE_COPIES } from "../../../../core/etcd/damage-copies.ts";
 import type { ClusterView, MemberView } from "../../../../core/target/view.ts";
 import { HANDED_OVER } from "../../../../nodes/layouts/own-paths.ts";
-import { type NodeLeftovers } from "../family.ts";
+import type { NodeLeftovers } from "../family.ts";
 import { heldResidue } from "../processes/residue.ts";
 import { salvage } from "./salvage.ts";
 

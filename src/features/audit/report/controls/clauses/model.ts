@@ -9,7 +9,7 @@ import type { IndexExercise } from "../../history/exercises.ts";
 import { type OpenFinding, openFindings } from "../../history/findings.ts";
 import type { IndexInput } from "../../history/model.ts";
 import { isWithin, periodLastDay } from "../../history/quarter.ts";
-import { type RunSummary } from "../../history/summary.ts";
+import type { RunSummary } from "../../history/summary.ts";
 import { type AuditedAttempt, auditAttempts } from "../attempts.ts";
 import { EVIDENCE, type EvidenceId, type EvidenceKind, SCENARIOS } from "./evidence.ts";
 import { FRAMEWORKS, type Framework } from "./frameworks.ts";
