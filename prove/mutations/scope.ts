@@ -2,7 +2,9 @@
 export const SCOPE: Readonly<Record<string, readonly string[]>> = {
   verdicts: [
     "src/measure/fold/{fold,outcome,limitations,lapsed-timer,findings,left-broken}.ts",
-    "src/measure/{checkers,credit,harms}/*.ts",
+    "src/measure/{checkers,credit,harms,judges}/*.ts",
+    "src/features/*/measure/assess-{runbooks,backups,workloads}.ts",
+    "src/features/*/adds/{judges,event-readers}.ts",
     "src/measure/{objectives,requests,rpo,loss,restored-age,ledgers,healing}.ts",
     "src/core/outcome.ts",
     "src/features/backups/core/age.ts",

@@ -3,7 +3,7 @@
 import { appendFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { root } from "./support/cli.ts";
+import { DRILL_FOLDERS } from "../../scripts/drill-folders.ts";
 import {
   type EtcdLab,
   type EtcdLabState,
@@ -146,12 +146,8 @@ describe("recover after kill -9 at other moments", () => {
 });
 
 test("these tests cover every drill that needs neither Kubernetes, real machines nor a person", () => {
-  const folders = readdirSync(join(root, "src", "drills"), { withFileTypes: true }).filter(
-    (entry) => entry.isDirectory() && entry.name !== "shared",
-  );
   expect([...cases.map(({ drill }) => drill), ELSEWHERE].toSorted()).toEqual(
-    folders
-      .map(({ name }) => name)
+    [...DRILL_FOLDERS.keys()]
       .filter(
         (name) => name === "command" || (name.startsWith("etcd-") && !name.endsWith("-damage")),
       )

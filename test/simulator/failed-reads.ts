@@ -99,7 +99,7 @@ function findSite(source: string): ReadSite | undefined {
   });
   const [read] = places;
   if (read === undefined) return undefined;
-  return [read, places.find((place) => place.startsWith("runner/")) ?? read];
+  return [read, places.find((place) => /^(features\/[^/]+\/)?(runner|adds)\//.test(place)) ?? read];
 }
 
 /** Formatting the stack would cost more than the run. Its lines are those of the compiled code. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { workloadName } from "../../features/backups/kit/workload.ts";
-import { findPodOwner, ownerKey, podOwnerName } from "./pod-owner.ts";
+import { findPodOwner, ownerKey, podOwnerName, recordedOwner } from "./pod-owner.ts";
 
 test.each([
   {
@@ -41,4 +41,10 @@ test.each([
   const pod = { metadata: { ...named, ownerReferences } };
   expect(findPodOwner({ ...named, owner })).toEqual(workload);
   expect([podOwnerName(pod), ownerKey({ ...named, owner }), workloadName(pod)]).toEqual(stored);
+});
+
+test("a custom controller's recorded name lacks the template's hash", () => {
+  const owner = { kind: "CloneSet", name: "web-6d4f" };
+  const pod = { name: "web-6d4f-x", labels: { "pod-template-hash": "6d4f" }, owner };
+  expect(recordedOwner(pod).name).toBe("web");
 });

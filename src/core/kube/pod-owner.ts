@@ -39,7 +39,11 @@ export function findPodOwner({ name, labels, owner }: OwnedPod): Owner {
  * by its Job, and approvals and undos depend on those names.
  */
 export function recordedOwner(pod: OwnedPod): Owner {
-  const workload = findPodOwner(pod);
+  // They also strip a Deployment's hash from the name of any other controller.
+  const workload = findPodOwner({
+    ...pod,
+    owner: pod.owner && { ...pod.owner, kind: "ReplicaSet" },
+  });
   return workload.kind === "Deployment" ? workload : (pod.owner ?? workload);
 }
 

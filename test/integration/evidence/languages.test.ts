@@ -296,7 +296,7 @@ test("the Chinese index is written beside the English one", async () => {
 test("observations and leftovers are recorded as translatable messages", () => {
   const source = fileURLToPath(new URL("../../../src/", import.meta.url));
   const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((name) =>
-    /^(assertions|drills|runner|targets)/.test(layerOf(name)),
+    /^(adds|assertions|drills|runner|targets)/.test(layerOf(name)),
   );
   const sentences = files
     .filter(

@@ -71,7 +71,7 @@ test("only drills and the code that defines or performs an operation name it, in
     (file) =>
       /(?<!\.test)\.ts$/.test(file) &&
       !file.startsWith("core/operations/") &&
-      !/^(operations|backups|rebuild|nodes|targets|drills|adds)\b/.test(layerOf(file)),
+      !/^(operations|backups|rebuild|nodes|targets|drills)\b/.test(layerOf(file)),
   );
   const banned = new Set(
     names.flatMap((name) => [name, name.replace(/\..*/, "."), name.replace(/.*\./, ".")]),

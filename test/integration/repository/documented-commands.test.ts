@@ -1,5 +1,7 @@
 // Every command in the README and the guides is run by a test, through test/support/reader.ts, or
 // is listed here with a reason.
+
+import { join } from "node:path";
 import { globSync } from "tinyglobby";
 import { expect, test } from "vitest";
 import {
@@ -40,7 +42,7 @@ const QUOTED = /^docs\/(start\/exercise|guides\/readiness)\.md/;
 
 const excused = Object.values(NOT_RUN).flat();
 const claimed = new Set(
-  globSync("*/*.test.ts", { cwd: import.meta.dirname, absolute: true })
+  globSync("*/*.test.ts", { cwd: join(import.meta.dirname, "../.."), absolute: true })
     .flatMap(claimedCommands)
     .flatMap((command) => [command, command.replace(QUOTED, "README.md")]),
 );
