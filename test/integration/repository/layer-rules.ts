@@ -153,6 +153,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
       ...BASE,
       "system",
       "operations",
+      "backups",
       "rebuild",
       "targets/local",
       "targets/cluster",
