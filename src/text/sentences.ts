@@ -54,6 +54,8 @@ export function splitAdvice(text: Text): { readonly what: Text; readonly advice:
 }
 
 const SENTENCE_OR_SEMICOLON = /; |(?<=\.) |；|(?<=。)(?=.)/g;
+/** A longer rest holds further problems, which a next step would hide. */
+const MAX_CURE_LENGTH = 300;
 /** The first word of a cure. */
 const INSTRUCTION =
   /^(?:add|ask|check|choose|close|delete|find|fix|free|give|install|make|name|raise|remove|repair|run|see|set|start|stop|sync|to|try|use|wait|write)\b/i;
@@ -62,7 +64,7 @@ const INSTRUCTION =
 export function splitCure(text: Text): { readonly what: Text; readonly advice: Text } | null {
   const english = listSplits(messageText(text), SENTENCE_OR_SEMICOLON);
   const index = english.findIndex(([, rest]) => INSTRUCTION.test(rest));
-  if (index < 0) return null;
+  if ((english[index]?.[1].length ?? Infinity) > MAX_CURE_LENGTH) return null;
   const split = (words: string): Halves =>
     listSplits(words, SENTENCE_OR_SEMICOLON).at(index - english.length) ?? [words, words];
   return {
