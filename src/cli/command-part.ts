@@ -4,7 +4,7 @@ import type { ActiveRun } from "../runner/state.ts";
 import type { SafetyReading } from "../runner/undo/aftermath.ts";
 import type { Command, OptionHelp } from "./command.ts";
 
-/** What a feature supplies to the core's commands. Help loads these, so they import lazily. */
+/** A feature's parts of the core's commands. Help loads these, so they import lazily. */
 export interface CommandPart {
   /** For `list` and `explain`. */
   readonly catalog?: Catalog;

@@ -1,4 +1,4 @@
-// What a command reads or writes if its reports are in a bucket.
+// A command's reads and writes, if its reports are in a bucket.
 import type { Period } from "../util/period.ts";
 
 export type BucketUse = { readonly reads: PullFilter } | { readonly writes: WriteOptions };

@@ -1,4 +1,4 @@
-// Which playbooks need people, and the refusal that follows from that.
+// Finds the playbooks that need people, and refuses to run them unattended.
 
 import { createError } from "../../core/errors.ts";
 import type { Playbook } from "../../core/playbook.ts";

@@ -1,7 +1,7 @@
 import type { Io } from "../io.ts";
 import type { RunDone } from "./run-many.ts";
 
-/** What the command can end with. The feature that runs suites merges in its own result. */
+/** The command's possible results. The feature that runs suites merges in its own result. */
 export interface RunEndings {
   readonly playbooks: readonly RunDone[];
 }

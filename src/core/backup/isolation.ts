@@ -1,4 +1,4 @@
-// How the programs that read a snapshot or backup were kept away from live data.
+// The isolation that kept the programs that read a snapshot or backup from live data.
 import { z } from "zod";
 import { messageText, type Text } from "../../text/say.ts";
 import { messageShape } from "./message-shape.ts";

@@ -4,7 +4,7 @@ import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import type { Outcome } from "../outcome.ts";
 
-/** How a drill ended, among several that were to run. */
+/** The status of one drill, among several that were to run. */
 export type DrillStatus = Outcome | "skipped" | "interrupted" | "not run";
 
 export const STATUS_TEXT: Readonly<Record<DrillStatus, Message>> = {

@@ -3,7 +3,7 @@ import type { CheckResults } from "./check.ts";
 import type { LedgerView } from "./ledger.ts";
 import type { VerifyResult } from "./result.ts";
 
-/** What a run's folder is checked against. */
+/** The references that a run's folder is checked against. */
 export interface TrustedInputs {
   /** Trusted keys; if empty, the signer is not checked. */
   readonly keys: readonly KnownKey[];

@@ -1,4 +1,4 @@
-// What the rules ask about pods and their workloads.
+// The rules' questions about pods and their workloads.
 import type { Service } from "../../core/kube/objects.ts";
 import { indexBySelector, type SelectorLookup } from "../predictions/index-by-selector.ts";
 import type { PodSummary, WorkloadSummary } from "./seen.ts";

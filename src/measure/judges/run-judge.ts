@@ -1,4 +1,4 @@
-// How a feature takes part in a run's verdict, findings and record. Every member is pure.
+// A feature's part in a run's verdict, findings and record. Every member is pure.
 
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { ObjectiveResult, RunRecord, StepResult } from "../../core/records/record.ts";
@@ -37,7 +37,7 @@ type Review = (
   evidence: Evidence,
 ) => ObjectiveResult<Text>;
 
-/** What one judge has to say about one run. */
+/** One judge's assessment of one run. */
 export interface Opinion {
   /** Their results stand even if an auto-undo timer interfered. */
   readonly directCheckers?: Checkers;

@@ -1,4 +1,4 @@
-// How a feature takes part in a run.
+// A feature's part in a run.
 
 import type { RunEvent } from "../../core/records/event.ts";
 import type { SiteObserver } from "../../core/sites/context.ts";

@@ -8,7 +8,7 @@ export interface Aftermath {
   readonly detail: string;
 }
 
-/** What a feature has read from the systems that a dead run changed. */
+/** A feature's readings of the systems that a dead run changed. */
 export interface SafetyReading {
   readonly isSafe: boolean;
   /** Not safe for want of evidence, rather than seen to be broken. */

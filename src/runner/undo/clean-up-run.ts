@@ -105,7 +105,7 @@ async function disarmEnded(
   }
 }
 
-/** What the journal knows of a step's timer, for when the target can't list its timers. */
+/** The journal's record of a step's timer, for when the target can't list its timers. */
 function isLeftArmed(events: readonly RunEvent[], step: string): boolean {
   const last = events.findLast(
     ({ type, data }) =>

@@ -1,4 +1,4 @@
-// What each layer may import. One that is missing here may import nothing, which forces a decision.
+// Allowed imports by layer. A layer that is missing may import nothing, which forces a decision.
 
 interface Rule {
   readonly folders: readonly string[];

@@ -3,7 +3,7 @@ import type { Journal } from "../../../journal/journal.ts";
 import { openBook } from "../probes/book.ts";
 import { logAnswers } from "./answers.ts";
 
-/** What the referee reads to follow a switch. */
+/** The referee's inputs for following a switch. */
 export interface SwitchSources {
   readonly playbook: Playbook;
   readonly journal: Journal;
