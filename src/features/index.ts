@@ -1,11 +1,11 @@
 /**
- * Every feature, with the features that it may import. After a change, `npm run generate` joins
- * their `adds` folders again.
+ * Every feature, with those whose files, events or fields it may use. After a change,
+ * `npm run generate` joins their `adds` folders again.
  */
 export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   alarms: [],
   applications: [],
-  audit: ["backups", "exercises", "readiness", "runbooks"],
+  audit: ["backups", "exercises", "readiness", "runbooks", "sites"],
   backups: ["buckets", "databases"],
   buckets: [],
   databases: [],
@@ -18,5 +18,5 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   readiness: ["backups", "predictions"],
   rebuild: ["backups"],
   runbooks: ["backups"],
-  sites: ["backups", "databases"],
+  sites: ["backups", "databases", "runbooks"],
 };

@@ -15,6 +15,7 @@ export const progressLines = [
       "runbook.fragile": runbookLine,
       "runbook.health": runbookLine,
       "runbook.ended": runbookLine,
+      "site.needed": null,
     },
     isNeeded: isRunbookEvent,
   },

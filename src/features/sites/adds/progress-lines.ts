@@ -13,7 +13,6 @@ export const progressLines = [
       "site.checked": null,
       "site.continued": null,
       "site.lost": null,
-      "site.needed": null,
       "site.remark": null,
     },
   },

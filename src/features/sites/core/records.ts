@@ -1,5 +1,6 @@
 // A run's records of its sites.
 import type { FromMessage } from "../../../core/records/recorded.ts";
+import type { SiteNeeded } from "../../runbooks/core/records/runbook.ts";
 
 export const SITE_FENCE = "site-fence";
 export const SITE_SWITCH = "site-switch";
@@ -51,8 +52,7 @@ export type SiteEvent =
     }
   | { readonly type: "site.answered"; readonly data: Answers }
   | { readonly type: "site.lost"; readonly data: LostRows }
-  /** A step of the switch needed the API of a site that was cut off. */
-  | { readonly type: "site.needed"; readonly data: { readonly site: string; readonly by: string } }
+  | SiteNeeded
   | { readonly type: "site.remark"; readonly data: FromMessage & { readonly text: string } }
   | { readonly type: "site.continued"; readonly data: EarlierSwitch }
   /** Who writes, as read at the end of a run or by `recover`, and what remains to do. */

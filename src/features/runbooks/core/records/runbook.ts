@@ -144,8 +144,14 @@ export type RunbookEvent =
   | { readonly type: "runbook.health"; readonly data: RunbookHealth }
   | { readonly type: "runbook.ended"; readonly data: RunbookEnded };
 
+/** A runbook, or another step of a switch, needed the API of a site that was cut off. */
+export interface SiteNeeded {
+  readonly type: "site.needed";
+  readonly data: { readonly site: string; readonly by: string };
+}
+
 declare module "../../../../core/records/event.ts" {
   interface EventsByOwner {
-    readonly runbooks: RunbookEvent;
+    readonly runbooks: RunbookEvent | SiteNeeded;
   }
 }
