@@ -95,6 +95,13 @@ describe("predictions on kind", needs(await whyNoKind()), () => {
       );
     // The sample pods tolerate a lost node for longer than these faults last.
     kubectl("delete", "deployments", "--all", "--namespace=demo");
+    // So does CoreDNS, which would postpone the time by which a preemption is due.
+    const offVictims = {
+      spec: { template: { spec: { nodeSelector: { [HOSTNAME]: OTHER_ZONE } } } },
+    };
+    const dns = ["deployment/coredns", "--namespace=kube-system"];
+    kubectl("patch", ...dns, "-p", JSON.stringify(offVictims));
+    kubectl("rollout", "status", ...dns, "--timeout=3m");
     kubectl("create", "namespace", "shop");
     kubectl("create", "priorityclass", "low", "--value=-10");
   });
