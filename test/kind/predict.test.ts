@@ -199,6 +199,10 @@ spec:
     expect(predictions?.[0]?.unaffected).toBeGreaterThan(0);
     expect(readFileSync(join(dir, "report.html"), "utf8")).toContain("Predicted and measured");
     expect(leftBroken).toBe(false);
+    const preempted = await lab.cli.run(["status", lab.target]);
+    expect(preempted.stdout).toContain("workload shop/batch is still down");
+    expect(preempted.code).toBe(4);
+    kubectl("delete", "deployment", "batch");
     const status = await lab.cli.run(["status", lab.target]);
     expect(status.code, status.stdout).toBe(0);
   });
