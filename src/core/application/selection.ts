@@ -19,6 +19,8 @@ export const SELECTION_HELP =
 export interface Selection {
   /** `workload` is "NAMESPACE/NAME". */
   readonly includes: (workload: string) => boolean;
+  /** Whether an entry with a minus names it. */
+  readonly leavesOut: (workload: string) => boolean;
   /** The wanted entries that match none of these workloads. */
   readonly listUnmatched: (workloads: readonly string[]) => readonly string[];
 }
@@ -28,10 +30,12 @@ export function parseSelection(text: string): Selection {
   const unwanted = entries.flatMap((entry) => (entry.startsWith("-") ? [entry.slice(1)] : []));
   const named = entries.filter((entry) => !entry.startsWith("-"));
   const wanted = named.length === 0 ? ["all"] : named;
+  const leavesOut = (workload: string): boolean =>
+    unwanted.some((entry) => matchesEntry(entry, workload));
   return {
+    leavesOut,
     includes: (workload) =>
-      wanted.some((entry) => matchesEntry(entry, workload)) &&
-      !unwanted.some((entry) => matchesEntry(entry, workload)),
+      wanted.some((entry) => matchesEntry(entry, workload)) && !leavesOut(workload),
     listUnmatched: (workloads) =>
       wanted.filter(
         (entry) => entry !== "all" && !workloads.some((each) => matchesEntry(entry, each)),

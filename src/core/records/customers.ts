@@ -59,6 +59,19 @@ export interface ProbePlaced {
   readonly node: string;
   /** The workloads behind the Service. Absent for the team's own page, which may depend on any. */
   readonly workloads?: readonly string[];
+  readonly route?: Route;
+  /** No objective binds it, and it only has to recover. */
+  readonly isOnlooker?: boolean;
+  /** The usual time of an answer, for a page that is too slow for the probe's deadline. */
+  readonly slowPageMs?: number;
+}
+
+/** The way that users take to a Service. */
+export interface Route {
+  /** "Ingress shop/web" or "HTTPRoute shop/web". */
+  readonly name: string;
+  /** The workload that proxies its requests, as "NAMESPACE/NAME". */
+  readonly controller: string;
 }
 
 /**

@@ -55,6 +55,12 @@ export const serviceParams = z.strictObject({
     .or(z.literal(""))
     .optional()
     .describe("With workloads: others that are judged too, but that the fault need not reach."),
+  others: z
+    .boolean()
+    .optional()
+    .describe(
+      "With workloads: judge the whole application. Workers and unselected workloads get a row too, and requests also enter through routes, on kept connections and in the servers' own protocols.",
+    ),
   paths: z
     .string()
     .regex(/^(?:$|[\w./*-]+=\/)/, "write NAME=/PATH, such as web=/cart,api=/items")

@@ -1,4 +1,5 @@
 // The requests that a Service can be sent, and the reasons not to send it any.
+
 import {
   findHttpCheck,
   findScheme,
@@ -11,6 +12,7 @@ import { createError, type FiredrillError } from "../../core/errors.ts";
 import { isMeshed } from "../../core/kube/mesh.ts";
 import { type HttpCheck, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
 import { podOwnerName } from "../../core/kube/pod-owner.ts";
+import type { Route } from "../../core/records/customers.ts";
 import { say } from "../../text/say.ts";
 import type { ServiceParams } from "../kinds/service.ts";
 import type { RequestSettings } from "../request/fields.ts";
@@ -29,6 +31,12 @@ export interface Destination {
   readonly isZonal?: boolean;
   /** A readiness page or a bare connection speaks only for these workloads. */
   readonly workloads?: readonly string[];
+  /** The request enters through an Ingress or HTTPRoute. */
+  readonly route?: Route;
+  /** Only onlookers are behind it, so no objective binds its probe. */
+  readonly isOnlooker?: boolean;
+  /** Set if the team named the page: the request without that, to send beside a slow page. */
+  readonly usual?: Destination;
 }
 
 const MAX_WORKLOADS = 20;

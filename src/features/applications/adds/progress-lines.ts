@@ -1,5 +1,5 @@
 import type { ProgressSource } from "../../../report/progress/progress-source.ts";
 
 export const progressLines = [
-  { lines: { "workload.watched": null } },
+  { lines: { "workload.watched": null, "pods.changed": null, "workload.settled": null } },
 ] satisfies readonly ProgressSource[];

@@ -1,4 +1,5 @@
-// What a run records about each workload of a team's application, and its result for each.
+// A run's records of each workload of a team's application, and its result for each.
+import type { Role } from "../../../core/application/roles.ts";
 
 import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import type { Verdict } from "../../../core/outcome.ts";
@@ -13,6 +14,52 @@ export interface WorkloadWatched extends FromMessage {
   readonly unasked?: string;
   /** Another run tests it, so this one's fault need not reach it. */
   readonly isBystander?: boolean;
+  /** Only for a probe with `others`, whose runs also record the pods of each workload. */
+  readonly role?: Role;
+  /** It has no Service for clients, so only its replicas are judged. */
+  readonly isWorker?: boolean;
+  /** Routes and pages that could not be asked. They change no verdict. */
+  readonly untested?: readonly UntestedRequest[];
+}
+
+export interface UntestedRequest extends FromMessage {
+  /** Such as "Ingress shop/web". */
+  readonly subject: string;
+  readonly why: string;
+}
+
+/** A `starting` pod has not been ready since its container last started; an `unready` one has. */
+export type PodState = "starting" | "ready" | "unready" | "terminating" | "gone";
+
+export interface PodChange {
+  /** "shop/web" */
+  readonly workload: string;
+  /** Without the namespace. A StatefulSet's pod returns under the same name. */
+  readonly pod: string;
+  readonly node: string;
+  readonly state: PodState;
+  /** The time at which the runner saw it, in ms since the run's start. */
+  readonly atMs: number;
+  /** Of all its containers. */
+  readonly restarts: number;
+  /** Such as "CrashLoopBackOff", "Unschedulable" or "OOMKilled". */
+  readonly reason?: string;
+  /** Of the container that stopped last. */
+  readonly exitCode?: number;
+}
+
+/** The first of these events lists every pod of every watched workload, before the fault. */
+export interface PodsChanged {
+  readonly changes: readonly PodChange[];
+}
+
+/** A workload's replicas when the run stopped waiting for them. */
+export interface WorkloadSettled {
+  readonly workload: string;
+  /** `steady`: all are ready, and have stayed so. `unknown`: not read, or not waited for. */
+  readonly status: "steady" | "crash-looping" | "missing" | "unknown";
+  readonly ready: number;
+  readonly desired: number;
 }
 
 export type CauseId =
@@ -52,7 +99,10 @@ export interface WorkloadResult<Words = string> {
 
 declare module "../../../core/records/event.ts" {
   interface EventsByOwner {
-    readonly applications: { readonly type: "workload.watched"; readonly data: WorkloadWatched };
+    readonly applications:
+      | { readonly type: "workload.watched"; readonly data: WorkloadWatched }
+      | { readonly type: "pods.changed"; readonly data: PodsChanged }
+      | { readonly type: "workload.settled"; readonly data: WorkloadSettled };
   }
 }
 
