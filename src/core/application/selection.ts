@@ -43,7 +43,22 @@ export function parseSelection(text: string): Selection {
   };
 }
 
+const NAMESAKE_KINDS = ["deployment", "statefulset", "daemonset", "pod", "custom"] as const;
+/** The suffix that tells two workloads of one name apart. */
+export type NamesakeKind = (typeof NAMESAKE_KINDS)[number];
+const KIND_SUFFIX = new RegExp(`\\.(?:${NAMESAKE_KINDS.join("|")})$`);
+
+/** "shop/db" for "shop/db.statefulset". */
+export function withoutKind(workload: string): string {
+  return workload.replace(KIND_SUFFIX, "");
+}
+
+/** "db" also matches "db.statefulset", so that "-db" spares every workload of that name. */
 export function matchesEntry(entry: string, workload: string): boolean {
+  return matchesName(entry, workload) || matchesName(entry, withoutKind(workload));
+}
+
+function matchesName(entry: string, workload: string): boolean {
   const [namespace, name] = workload.split("/");
   if (entry.includes("/")) return entry === workload || entry === `${namespace}/*`;
   return !isSystemNamespace(namespace) && ["all", "*", name].includes(entry);

@@ -1,4 +1,4 @@
-// A team's application: the workloads that are behind a Service.
+// A team's application: its workloads, and the Services that lead to them.
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { compareText } from "../../util/compare.ts";
@@ -7,6 +7,7 @@ import { createError } from "../errors.ts";
 import type { KubeClient } from "../kube/client.ts";
 import {
   type Container,
+  isMirrorPod,
   isPodHealthy,
   objectName,
   type Pod,
@@ -21,12 +22,12 @@ import {
   listWorkloads,
   WORKLOAD_KINDS,
 } from "../kube/workload-status.ts";
-import { isWorkloadPod, ownerKind } from "../records/reach.ts";
+import { isOwnPod, ownerKind } from "../records/reach.ts";
 import { choosePort, clientPorts, findContainer } from "./ports.ts";
-import { parseSelection } from "./selection.ts";
+import { type NamesakeKind, parseSelection } from "./selection.ts";
 
 export interface AppWorkload {
-  /** "shop/web" */
+  /** "shop/web", or "shop/web.statefulset" if a workload of another kind has that name. */
   readonly name: string;
   /** Undefined if an operator owns the pods directly, or nothing does. */
   readonly controller: FoundWorkload | undefined;
@@ -41,12 +42,13 @@ export const READ_APPLICATION: readonly Permission[] = (
 
 /**
  * Sorted by name. Throws NOTHING_PICKED if there is none, if a name matches none, or if a selected
- * Service leads to no pod.
+ * Service leads to no pod. `includeWorkers` adds those with ready pods and no Service.
  */
 export async function readApplication(
   kube: Pick<KubeClient, "list">,
   selected: string,
   signal: AbortSignal,
+  { includeWorkers = false }: { readonly includeWorkers?: boolean | undefined } = {},
 ): Promise<readonly AppWorkload[]> {
   const objects = await readObjects(kube, signal);
   const selection = parseSelection(selected);
@@ -54,7 +56,9 @@ export async function readApplication(
     objects.services.filter((service) => selection.includes(objectName(service))),
     objects.pods,
   );
-  const all = groupWorkloads(objects);
+  const all = groupWorkloads(objects).filter((workload) =>
+    includeWorkers ? workload.pods.length > 0 : isServed(workload),
+  );
   const names = all.map(({ name }) => name);
   const [unmatched] = selection.listUnmatched(names);
   const chosen = all.filter(({ name }) => selection.includes(name));
@@ -73,7 +77,22 @@ export async function listServedWorkloads(
   kube: Pick<KubeClient, "list">,
   signal: AbortSignal,
 ): Promise<readonly AppWorkload[]> {
-  return groupWorkloads(await readObjects(kube, signal));
+  return groupWorkloads(await readObjects(kube, signal)).filter(isServed);
+}
+
+const CLUSTER_PART = /^(?:kube-system|local-path-storage)\//;
+
+/** Everything but the cluster's own parts, even without a Service or a ready pod. */
+export async function listDeployedWorkloads(
+  kube: Pick<KubeClient, "list">,
+  signal: AbortSignal,
+): Promise<readonly AppWorkload[]> {
+  const all = groupWorkloads(await readObjects(kube, signal));
+  return all.filter(({ name }) => !CLUSTER_PART.test(name));
+}
+
+function isServed({ services }: AppWorkload): boolean {
+  return services.length > 0;
 }
 
 interface ClusterObjects {
@@ -96,22 +115,71 @@ async function readObjects(
 
 function groupWorkloads({ services, pods, controllers }: ClusterObjects): readonly AppWorkload[] {
   const byNamespace = groupBy(services, ({ metadata }) => metadata.namespace);
-  const serving = pods.filter((pod) => isWorkloadPod(pod) && ownerKind(pod) !== "Job");
-  return [...groupBy(serving, podOwnerName)]
-    .map(([name, own]) => ({
-      name,
-      controller: controllers.find(
-        ({ object }) =>
-          objectName(object) === name &&
-          selectorMatches(object.spec?.selector, own[0]?.metadata.labels),
-      ),
-      pods: own.toSorted((a, b) => compareText(a.metadata.name, b.metadata.name)),
-      services: (byNamespace.get(own[0]?.metadata.namespace) ?? []).filter((service) =>
-        own.some((pod) => routesTo(service, pod)),
-      ),
-    }))
-    .filter((workload) => workload.services.length > 0)
+  const describe = (name: string, own: readonly Pod[]): AppWorkload => ({
+    name,
+    controller: controllers.find((each) => own.some((pod) => controls(each, pod))),
+    pods: own
+      .filter(isPodHealthy)
+      .toSorted((a, b) => compareText(a.metadata.name, b.metadata.name)),
+    services: (byNamespace.get(own[0]?.metadata.namespace) ?? []).filter((service) =>
+      own.some((pod) => routesTo(service, pod)),
+    ),
+  });
+  return [...groupBy(pods.filter(isLasting), podOwnerName)]
+    .flatMap(([name, namesakes]) =>
+      [...groupBy(namesakes, findPodKind)]
+        .map(([kind, own]) => ({ kind, own, workload: describe(name, own) }))
+        .filter(({ own, workload }) => isServed(workload) || !own.every(isHookPod))
+        .toSorted(
+          (a, b) =>
+            Number(isServed(b.workload)) - Number(isServed(a.workload)) ||
+            compareText(a.kind, b.kind),
+        )
+        .map(({ kind, workload }, index) =>
+          index === 0 ? workload : { ...workload, name: `${name}.${kind}` },
+        ),
+    )
     .toSorted((a, b) => compareText(a.name, b.name));
+}
+
+/** Which of these workloads the pod belongs to, whatever its state. */
+export function findWorkloadName(pod: Pod, names: ReadonlySet<string>): string | undefined {
+  if (ownerKind(pod) === "Job") return undefined;
+  const name = podOwnerName(pod);
+  return [`${name}.${findPodKind(pod)}`, name].find((each) => names.has(each));
+}
+
+const POD_KINDS: Readonly<Record<string, NamesakeKind>> = {
+  ReplicaSet: "deployment",
+  StatefulSet: "statefulset",
+  DaemonSet: "daemonset",
+  Pod: "pod",
+};
+
+function findPodKind(pod: Pod): NamesakeKind {
+  return POD_KINDS[ownerKind(pod) ?? "Pod"] ?? "custom";
+}
+
+export function controls({ kind, object }: FoundWorkload, pod: Pod): boolean {
+  return (
+    kind === `${findPodKind(pod)}s` &&
+    objectName(object) === podOwnerName(pod) &&
+    selectorMatches(object.spec?.selector, pod.metadata.labels)
+  );
+}
+
+function isLasting(pod: Pod): boolean {
+  return (
+    pod.metadata.deletionTimestamp === undefined &&
+    !["Succeeded", "Failed"].includes(pod.status?.phase ?? "") &&
+    ownerKind(pod) !== "Job" &&
+    !isMirrorPod(pod) &&
+    !isOwnPod(pod)
+  );
+}
+
+function isHookPod({ metadata }: Pod): boolean {
+  return metadata.annotations?.["helm.sh/hook"] !== undefined;
 }
 
 export function routesTo(service: Service, pod: Pod): boolean {

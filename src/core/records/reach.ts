@@ -57,10 +57,11 @@ export function ownerKind({ metadata }: Pod): string | undefined {
 
 /** Ready, and neither a static pod nor one of Firedrill's own. */
 export function isWorkloadPod(pod: Pod): boolean {
-  const isOwn =
-    isNodePod(pod.metadata.name) ||
-    Object.keys(pod.metadata.labels ?? {}).some((key) => key.startsWith(OWN_LABEL_PREFIX));
-  return isPodHealthy(pod) && !isMirrorPod(pod) && !isOwn;
+  return isPodHealthy(pod) && !isMirrorPod(pod) && !isOwnPod(pod);
+}
+
+export function isOwnPod({ metadata: { name, labels = {} } }: Pod): boolean {
+  return isNodePod(name) || Object.keys(labels).some((key) => key.startsWith(OWN_LABEL_PREFIX));
 }
 
 /** A pod of the team's application. DaemonSets run everywhere, and Jobs come and go. */
