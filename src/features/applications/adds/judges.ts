@@ -6,11 +6,14 @@ export const judges: readonly RunJudge[] = [
     assess: assessWorkloads,
     printFields: ({ workloads }, print) => ({
       ...(workloads && {
-        workloads: workloads.map((each) => ({
+        workloads: workloads.map(({ evidence, ...each }) => ({
           ...each,
           measured: print(each.measured),
           because: print(each.because),
           causes: each.causes.map((cause) => ({ ...cause, text: print(cause.text) })),
+          ...(evidence && {
+            evidence: evidence.map((seen) => ({ ...seen, text: print(seen.text) })),
+          }),
         })),
       }),
     }),

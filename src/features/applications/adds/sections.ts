@@ -1,5 +1,6 @@
 import type { SectionSource } from "../../../report/run/section-source.ts";
-import { changesPart, deployedPart, workloadMatrix, workloadsPart } from "../report/sections.ts";
+import { changesPart } from "../report/changes.ts";
+import { deployedPart, workloadMatrix, workloadsPart } from "../report/sections.ts";
 
 export const sections: readonly SectionSource[] = [
   {

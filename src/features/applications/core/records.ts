@@ -80,6 +80,13 @@ export interface LikelyCause<Words = string> {
   readonly patch: string;
 }
 
+/** Something that the run saw of a failed workload. */
+export interface Observation<Words = string> {
+  readonly text: Words;
+  /** The cluster's own words, with secrets masked: events or log lines. */
+  readonly output?: readonly string[];
+}
+
 export interface WorkloadResult<Words = string> {
   readonly name: string;
   readonly kind: string;
@@ -95,6 +102,8 @@ export interface WorkloadResult<Words = string> {
   readonly requests: readonly string[];
   /** Empty unless the verdict is "missed". */
   readonly causes: readonly LikelyCause<Words>[];
+  /** Only if the verdict is "missed", and the run recorded its pods. */
+  readonly evidence?: readonly Observation<Words>[];
 }
 
 declare module "../../../core/records/event.ts" {

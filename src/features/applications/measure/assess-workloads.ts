@@ -16,7 +16,7 @@ export function assessWorkloads(
   evidence: Evidence,
   judgeObjective: ObjectiveJudge,
 ): Opinion {
-  const workloads = judgeWorkloads(collected, judgeObjective);
+  const workloads = judgeWorkloads(collected, evidence, judgeObjective);
   return {
     impactCheckers: {
       application: () =>

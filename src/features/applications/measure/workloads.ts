@@ -11,15 +11,17 @@ import { limitText } from "../../../measure/findings/names.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
 import { limitStrain } from "../../../measure/fold/limit-usage.ts";
 import type { ObjectiveJudge } from "../../../measure/judges/run-judge.ts";
+import type { Evidence } from "../../../measure/recovery.ts";
 import { sentence } from "../../../text/layout.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import type { WorkloadResult, WorkloadWatched } from "../core/records.ts";
-import { listLikelyCauses } from "./causes.ts";
+import { explainFailure } from "./explain-failure.ts";
 
 /** Empty unless a probe watches workloads and a fault was injected. */
 export function judgeWorkloads(
   collected: Collected,
+  evidence: Evidence,
   judge: ObjectiveJudge,
 ): readonly WorkloadResult<Text>[] {
   const faults = collected.steps.flatMap(({ acts }) =>
@@ -30,7 +32,7 @@ export function judgeWorkloads(
     ({ op, evidence }) => opFacts(op).disrupts?.(op, evidence) ?? [],
   );
   return listWatched(collected).flatMap(
-    (watched) => judgeWorkload(watched, disruptions, collected, judge) ?? [],
+    (watched) => judgeWorkload(watched, disruptions, collected, evidence, judge) ?? [],
   );
 }
 
@@ -42,6 +44,7 @@ function judgeWorkload(
   watched: WorkloadWatched,
   disruptions: readonly Disruption[],
   collected: Collected,
+  evidence: Evidence,
   judge: ObjectiveJudge,
 ): WorkloadResult<Text> | null {
   const { traits, probes } = watched;
@@ -58,15 +61,11 @@ function judgeWorkload(
   const isStuck = hit?.stuck?.some((each) => listNames(traits).includes(each)) === true;
   const hasFailedRequests = worst?.verdict === "missed";
   if (isStuck || hasFailedRequests) {
-    const path = findPath(about.requests);
     return {
       ...about,
       verdict: "missed",
       ...(hasFailedRequests ? pickWords(worst, about.requests) : describeStuck(name, hit)),
-      causes:
-        hit === undefined
-          ? []
-          : listLikelyCauses({ traits, type: hit.type, path, hasFailedRequests, isStuck }),
+      ...explainFailure({ watched, hit, isStuck, hasFailedRequests }, collected, evidence),
     };
   }
   const isElsewhere =
@@ -116,11 +115,6 @@ function isHit(traits: WorkloadTraits, disruption: Disruption): boolean {
     listNames(traits).some((name) => workloads.includes(name) || pods.includes(name)) ||
     traits.pods.some(({ node }) => nodes.includes(node))
   );
-}
-
-function findPath(requests: readonly string[]): string | null {
-  const address = requests.find((request) => request.startsWith("GET http://"))?.slice(4);
-  return address === undefined ? null : new URL(address).pathname;
 }
 
 function describeStuck(name: string, hit: Disruption | undefined): Words {

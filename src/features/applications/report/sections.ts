@@ -3,7 +3,6 @@ import type { RunRecord } from "../../../core/records/record.ts";
 import {
   badge,
   code,
-  listing,
   paragraph,
   phrase,
   plainTable,
@@ -15,7 +14,7 @@ import {
 } from "../../../report/document/model.ts";
 import { listNames } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
-import { DEPLOYED_COLUMNS, listCauses, listDeployed, tabulateWorkloads } from "./workload-table.ts";
+import { DEPLOYED_COLUMNS, listDeployed, tabulateWorkloads } from "./workload-table.ts";
 
 export function workloadsPart({ workloads }: RunRecord): Section | null {
   if (workloads === undefined) return null;
@@ -32,18 +31,6 @@ export function workloadsPart({ workloads }: RunRecord): Section | null {
     title,
     summary: String(rows.length),
     body: [plainTable(title, columns, rows)],
-  };
-}
-
-export function changesPart(records: readonly RunRecord[]): Section | null {
-  const causes = listCauses(records);
-  if (causes.length === 0) return null;
-  return {
-    id: "changes",
-    title: say`Changes to make`,
-    summary: String(causes.length),
-    isOpen: true,
-    body: causes.flatMap(({ text, patch }) => [paragraph(text), patch !== "" && listing(patch)]),
   };
 }
 

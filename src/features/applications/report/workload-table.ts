@@ -4,13 +4,7 @@ import type { Deployed } from "../../../core/application/deploy.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
-import type { LikelyCause, WorkloadResult } from "../core/records.ts";
-
-/** Each cause once, although it may explain several runs. */
-export function listCauses(records: readonly RunRecord[]): readonly LikelyCause[] {
-  const all = records.flatMap(({ workloads = [] }) => workloads.flatMap(({ causes }) => causes));
-  return [...new Map(all.map((cause) => [cause.patch || cause.text, cause])).values()];
-}
+import type { WorkloadResult } from "../core/records.ts";
 
 export interface WorkloadTable {
   /** The playbooks' titles. */
