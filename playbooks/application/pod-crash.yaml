@@ -12,6 +12,7 @@ spec:
   environments: [disposable]
   parameters:
     workloads: { type: string, default: all, find: application.workloads, description: "Which workloads: all, web,api or all,-db." }
+    bystanders: { type: string, default: "", description: "Workloads that are not broken, but must keep within the same limit." }
     paths: { type: string, default: "", description: "Pages to ask instead of the front page, such as web=/cart,api=/items." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
     rto: { type: duration, default: 5s, description: How long requests may fail. }
@@ -24,6 +25,8 @@ spec:
     customers:
       type: service
       workloads: ${{ parameters.workloads }}
+      bystanders: ${{ parameters.bystanders }}
+      others: true
       paths: ${{ parameters.paths }}
       image: ${{ parameters.probeImage }}
       preferNodes: node-role.kubernetes.io/control-plane

@@ -29,6 +29,7 @@ spec:
       type: service
       workloads: ${{ parameters.workloads }}
       bystanders: ${{ parameters.bystanders }}
+      others: true
       paths: ${{ parameters.paths }}
       image: ${{ parameters.probeImage }}
       preferNodes: node-role.kubernetes.io/control-plane

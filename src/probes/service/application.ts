@@ -1,11 +1,13 @@
 // Chooses a request for each Service of an application, so that every workload is judged.
 import { choosePort, clientPorts, findScheme } from "../../core/application/ports.ts";
+import { findRole, isSpared, type Role } from "../../core/application/roles.ts";
 import { matchesEntry } from "../../core/application/selection.ts";
 import { type Autoscaler, readTraits } from "../../core/application/traits.ts";
 import type { WorkloadTraits } from "../../core/application/workload-traits.ts";
 import {
   type AppWorkload,
   isHeadless,
+  listDeployedWorkloads,
   listServedWorkloads,
   readApplication,
   routesTo,
@@ -34,6 +36,9 @@ export interface WatchedWorkload {
   /** The reason that none of them can be asked. */
   readonly objection: Message | null;
   readonly isBystander: boolean;
+  /** This and the following are set only for a probe with `others`. */
+  readonly role?: Role;
+  readonly isWorker?: boolean;
 }
 
 export async function findApplicationRequests(
@@ -46,17 +51,28 @@ export async function findApplicationRequests(
   readonly watched: readonly WatchedWorkload[];
 }> {
   const { bystanders = "" } = params;
-  const [targets, others, budgets, autoscalers] = await Promise.all([
-    readApplication(kube, selected, signal),
-    bystanders === "" ? [] : readApplication(kube, bystanders, signal),
+  const includeWorkers = params.others === true;
+  const roleOf = ({ name }: AppWorkload): Role =>
+    findRole({ workloads: selected, bystanders }, name);
+  const [targets, others, deployed, budgets, autoscalers] = await Promise.all([
+    readApplication(kube, selected, signal, { includeWorkers }),
+    bystanders === "" ? [] : readApplication(kube, bystanders, signal, { includeWorkers }),
+    includeWorkers ? listDeployedWorkloads(kube, signal) : [],
     kube.list<PodDisruptionBudget>("poddisruptionbudgets", {}, signal),
     kube.list<Autoscaler>("horizontalpodautoscalers", {}, signal),
   ]);
   const workloads = [
     ...targets,
     ...others.filter((other) => !targets.some(({ name }) => name === other.name)),
+    ...deployed.filter((each) => isSpared(roleOf(each))),
   ];
-  const services = [...new Set(workloads.flatMap((workload) => workload.services))];
+  const services = [
+    ...new Set(
+      workloads
+        .filter((each) => roleOf(each) !== "left-out")
+        .flatMap((workload) => workload.services),
+    ),
+  ];
   const paths = parsePaths(params.paths ?? "");
   if (paths.length > 0) {
     // A run may drill only some of the workloads that have a path.
@@ -73,7 +89,14 @@ export async function findApplicationRequests(
       return [service, chooseRequest(service, pods, { ...params, ...(path && { path }) })] as const;
     }),
   );
-  const asked = [...chosen.values()].filter((choice) => "subject" in choice);
+  const asked = [...chosen.values()]
+    .filter((choice) => "subject" in choice)
+    .map((each) => ({
+      ...each,
+      isOnlooker: workloads
+        .filter((one) => one.services.map(objectName).includes(each.subject))
+        .every((one) => isSpared(roleOf(one))),
+    }));
   if (asked.length > MAX_SERVICES)
     throw createError(
       "GUARD_REFUSED",
@@ -83,7 +106,8 @@ export async function findApplicationRequests(
   const watched = workloads.map((workload) => ({
     traits: readTraits(workload, budgets.items, autoscalers.items),
     subjects: workload.services.map(objectName),
-    isBystander: !targets.includes(workload),
+    isBystander: roleOf(workload) === "bystander",
+    ...(includeWorkers && { role: roleOf(workload), isWorker: workload.services.length === 0 }),
     objection:
       workload.services.flatMap((each) => chosen.get(each) ?? []).find((each) => "say" in each) ??
       null,

@@ -5,7 +5,7 @@ import { say } from "../../../text/say.ts";
 import type { WorkloadWatched } from "../core/records.ts";
 
 export function describeWatched(
-  { traits, subjects, objection, isBystander }: WatchedWorkload,
+  { traits, subjects, objection, isBystander, role, isWorker }: WatchedWorkload,
   { working, failing }: Placement,
 ): WorkloadWatched {
   const probes = working
@@ -19,6 +19,8 @@ export function describeWatched(
     traits,
     probes,
     ...(isBystander && { isBystander }),
+    ...(role && { role }),
+    ...(isWorker && { isWorker }),
     ...(why !== null && recordField("unasked", why)),
   };
 }
