@@ -25,7 +25,11 @@ const MIN_BUCKET_SAMPLES = 10;
 const MIN_QUIET_SAMPLES = 20;
 const MAX_SENTENCES = 3;
 
-const CONNECTION_TEXT = { new: say`new connections`, kept: say`kept connections` };
+const CONNECTION_TEXT = {
+  new: say`new connections`,
+  kept: say`kept connections`,
+  mixed: say`new and kept connections`,
+};
 
 export function viewCustomers(evidence: Evidence): readonly CustomerView<Text>[] {
   return applicationTimelines(evidence).map((timeline) => {

@@ -19,6 +19,7 @@ import {
 } from "../../src/probes/protocol.ts";
 import { type PlannedRow, planRows } from "../../src/probes/rows.ts";
 import type { Placement, Placing } from "../../src/probes/service/place.ts";
+import { describeWorkingProbe } from "../../src/probes/service/working-probe.ts";
 import { sleep } from "../../src/util/clock.ts";
 import type { Cluster } from "./model/cluster.ts";
 import { askMember, commit, commitMs } from "./model/etcd.ts";
@@ -174,17 +175,13 @@ export async function placeModelProbe({
   places,
 }: Placing): Promise<Placement> {
   const node = places[0]?.nodes[0] ?? "";
-  const nameProbe = (subject: string) =>
-    destinations.length > 1 ? `${probe.id}@${subject}` : probe.id;
-  const working = destinations.map(({ subject, settings }) => ({
-    spec: { ...probe, id: nameProbe(subject), params: { ...settings, node } },
-    placed: {
-      probe: nameProbe(subject),
-      subject,
-      request: settings.url,
-      connection: "new" as const,
-      node,
-    },
-  }));
+  const working = destinations.map((destination) => {
+    const { spec, placed } = describeWorkingProbe(
+      { probe, destinations },
+      { destination, settings: destination.settings },
+      { node, zone: null },
+    );
+    return { spec: { ...spec, params: { ...spec.params, node } }, placed };
+  });
   return { working, failing: [] };
 }

@@ -54,7 +54,7 @@ export interface ProbePlaced {
    * "GET http://web.shop.svc:80/healthz" or "TCP web.shop.svc:80"; without credentials or query.
    */
   readonly request: string;
-  readonly connection: "new" | "kept";
+  readonly connection: "new" | "kept" | "mixed";
   /** Samples are ignored from the first fault that hits this node. */
   readonly node: string;
   /** The workloads behind the Service. Absent for the team's own page, which may depend on any. */

@@ -65,14 +65,20 @@ export const requestFields = {
     .describe("A client certificate and its key, in PEM."),
   insecure: z.boolean().optional().describe("Skip verification of the server's certificate."),
   connection: z
-    .enum(["new", "kept"])
+    .enum(["new", "kept", "mixed"])
     .optional()
     .describe(
-      "new, the default: a connection for each request. kept: connections stay open, and hang when their server's machine dies.",
+      "new, the default: a connection for each request. kept: connections stay open, and hang when their server's machine dies. mixed: every third request uses a kept connection, which is dropped when it times out.",
     ),
 };
 
-const shape = z.object({ ...requestFields, url: z.string(), status: z.number().optional() });
+const shape = z.object({
+  ...requestFields,
+  url: z.string(),
+  status: z.number().optional(),
+  /** A steady 4xx before the fault becomes the expected status. */
+  anyAnswer: z.boolean().optional(),
+});
 export type RequestSettings = z.output<typeof shape>;
 
 export function requestSettings(params: Readonly<Record<string, unknown>>): RequestSettings {

@@ -22,7 +22,7 @@ export interface Request {
     readonly key?: string | undefined;
     readonly rejectUnauthorized: boolean;
   };
-  readonly connection: "new" | "kept";
+  readonly connection: "new" | "kept" | "mixed";
 }
 
 export interface Answer {

@@ -117,7 +117,10 @@ export async function placeServiceProbes(
     const reasons = failing.map(({ why }) => why);
     // A workload that can't be asked makes the run inconclusive, but the others are still judged.
     const mustAllWork = watched === undefined && !isOptionalProbe(probe, registry);
-    if (working.length === 0 || (failing.length > 0 && mustAllWork))
+    const isNeeded = asked.some(
+      ({ route, isOnlooker }) => route === undefined && isOnlooker !== true,
+    );
+    if ((working.length === 0 && isNeeded) || (failing.length > 0 && mustAllWork))
       throw createError(
         "GUARD_REFUSED",
         say`requests already fail before any fault is injected: ${joinTexts(reasons.slice(0, 3), ";")}`,
@@ -132,13 +135,7 @@ export async function placeServiceProbes(
       note(
         say`probe "${probe.id}" sends no requests to ${abbreviateList(unasked)}; name a Service explicitly to include it`,
       );
-    for (const { placed } of working) {
-      const { workloads } = asked.find(({ subject }) => subject === placed.subject) ?? {};
-      journal.append({
-        type: "probe.placed",
-        data: { ...placed, ...(workloads && { workloads }) },
-      });
-    }
+    for (const { placed } of working) journal.append({ type: "probe.placed", data: placed });
     context.onPlaced?.(planned, { working, failing });
     return working.map(({ spec }) => ({ ...spec, site: probe.site }));
   };

@@ -55,7 +55,7 @@ const RESERVED_VALUES: Readonly<Record<string, ReadonlySet<string>>> = {
   by: new Set(["signal", "stop", "guard", "error", "people", "firedrill"]),
   answer: new Set([...STAGE_ANSWERS, ...ASSESSMENTS, "failed"]),
   result: new Set(["repaired", "failed", "untested"]),
-  connection: new Set(["new", "kept"]),
+  connection: new Set(["new", "kept", "mixed"]),
 };
 /** Objects whose keys are user-supplied names. */
 const OPEN_MAPS: ReadonlySet<string> = new Set([

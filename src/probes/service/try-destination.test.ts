@@ -9,8 +9,8 @@ import { serviceParams } from "../kinds/service.ts";
 import { buildRequest } from "../request/build.ts";
 import { clusterLookup } from "./cluster-dns.ts";
 import type { AgentLink } from "./link.ts";
-import { chooseRequest, servesQuickly, tryRequest } from "./place.ts";
 import { createPod } from "./pod.ts";
+import { chooseRequest, servesQuickly, tryRequest } from "./try-destination.ts";
 
 const { signal } = new AbortController();
 
