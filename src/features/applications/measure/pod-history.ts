@@ -1,8 +1,8 @@
 // The states of a workload's pods over a run, as the API reported them. That view lags behind the
 // processes, and the pods of a lost node stay ready until Kubernetes gives the node up.
 
-import type { Span } from "../../../core/runbook/content.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
+import type { Span } from "../../../measure/spans.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import type { PodChange } from "../core/records.ts";
 
