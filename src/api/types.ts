@@ -159,6 +159,10 @@ export interface WorkloadResult {
   /** Such as "shop/web". */
   readonly name: string;
   readonly verdict: "met" | "missed" | "inconclusive";
+  /** It passed on less than full evidence, such as bare connections or its replicas alone. */
+  readonly isPartial?: true;
+  /** It is inconclusive, but that has no part in the outcome. */
+  readonly isAdvisory?: true;
   readonly measured: string;
   /** The likely causes of a miss. `patch` is the change to make, in YAML. */
   readonly causes: readonly {

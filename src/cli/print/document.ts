@@ -10,5 +10,6 @@ export function printDocument(
   { language, verbose = false }: Pick<Display, "language" | "verbose">,
 ): void {
   const terminal = { width: io.stdout.columns, color: io.color, language };
-  io.stdout.write(`\n${documentText({ opening, sections: verbose ? sections : [] }, terminal)}`);
+  const shown = sections.filter(({ isAlwaysShown }) => verbose || isAlwaysShown === true);
+  io.stdout.write(`\n${documentText({ opening, sections: shown }, terminal)}`);
 }

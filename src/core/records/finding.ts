@@ -27,6 +27,8 @@ export interface Finding<Words = string> {
   readonly limit: Words | null;
   /** Null if it has no part in the outcome. */
   readonly verdict: Verdict | null;
+  /** It passed on less than full evidence, which its figure names. */
+  readonly isPartial?: true;
   readonly cause: Words | null;
   readonly next: NextStep<Words> | null;
 }

@@ -3,7 +3,8 @@ import { messageText, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 
 /** A finding before it is merged with others, and before its next step is worked out. */
-export interface Draft extends Pick<Finding<Text>, "kind" | "subject" | "what" | "verdict"> {
+export interface Draft
+  extends Pick<Finding<Text>, "kind" | "subject" | "what" | "verdict" | "isPartial"> {
   readonly figure?: Text;
   readonly limit?: Text;
   readonly cause?: Text;

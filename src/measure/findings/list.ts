@@ -61,6 +61,7 @@ export function listRunFindings(run: JudgedRun): readonly Finding<Text>[] {
       figure,
       limit,
       verdict,
+      ...(draft.isPartial && { isPartial: true }),
       cause,
       next: fitNextStep(draft, collected),
     };

@@ -36,6 +36,10 @@ export function settleHarm(
   if (acceptance !== undefined) return { ...harm, status: "accepted", by: acceptance.reason };
   if (harm.kind === "lost-heartbeat") return { ...harm, status: "failed" };
   if (harm.lasts === true) return { ...harm, status: lastingHarmFails ? "failed" : "not-judged" };
+  if (
+    evidence.placed.some(({ probe, isOnlooker }) => probe === harm.subject && isOnlooker === true)
+  )
+    return { ...harm, status: "judged" };
   const isVictim =
     window?.takesPods === true &&
     isReplicasProbe(evidence.timelines.get(harm.subject)?.series.type ?? "");

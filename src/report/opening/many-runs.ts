@@ -138,7 +138,7 @@ function listRows({ name, status, record, why }: TabledRun, room: number): Table
       each !== worst &&
       each.figure !== null &&
       (["broken", "down", "loss", "harm"].includes(each.kind) ||
-        (each.kind === "workload" && each.verdict !== "met")),
+        (each.kind === "workload" && each.verdict !== "met" && each.verdict !== null)),
   );
   return [
     [

@@ -14,7 +14,13 @@ import { bareVerdict, NO_VALUE, stepLabel } from "../format.ts";
 import { OUTCOME_TEXT } from "../terms.ts";
 import { describeOutcome, layOutOpening, type Opening } from "./opening.ts";
 
-export function findingBadge({ verdict }: Finding): Inline {
+export const PARTIAL_SIGN = "○";
+
+export function findingBadge({
+  verdict,
+  isPartial,
+}: Pick<Finding, "verdict" | "isPartial">): Inline {
+  if (isPartial === true) return badge("none", say`partly tested`, PARTIAL_SIGN);
   return verdict === null || verdict === "inconclusive"
     ? badge(verdict ?? "none", say`not judged{@harm}`)
     : verdictBadge(verdict);

@@ -6,7 +6,7 @@ import { say, type Text } from "../../text/say.ts";
 
 export function describeSettlement({ status, by = "" }: SettledHarm): Text {
   return {
-    judged: say`judged by objective "${by}"`,
+    judged: by === "" ? say`judged by its recovery alone` : say`judged by objective "${by}"`,
     accepted: say`accepted: ${storedEnglish(by)}`,
     fault: say`the fault itself`,
     failed: say`fails the run`,

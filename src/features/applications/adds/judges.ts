@@ -1,15 +1,19 @@
 import type { RunJudge } from "../../../measure/judges/run-judge.ts";
 import { assessWorkloads } from "../measure/assess-workloads.ts";
+import { voidIfSparedWasLost } from "../measure/spared-outage.ts";
 
 export const judges: readonly RunJudge[] = [
   {
     assess: assessWorkloads,
+    reviewAfterCredit: voidIfSparedWasLost,
+
     printFields: ({ workloads }, print) => ({
       ...(workloads && {
-        workloads: workloads.map(({ evidence, ...each }) => ({
+        workloads: workloads.map(({ evidence, untested, ...each }) => ({
           ...each,
           measured: print(each.measured),
           because: print(each.because),
+          ...(untested && { untested: untested.map(print) }),
           causes: each.causes.map((cause) => ({ ...cause, text: print(cause.text) })),
           ...(evidence && {
             evidence: evidence.map((seen) => ({ ...seen, text: print(seen.text) })),

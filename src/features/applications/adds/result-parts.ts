@@ -9,11 +9,15 @@ export const resultParts: readonly ResultPart[] = [
 ];
 
 function listWorkloads({ playbook, record }: RunDone): readonly Api.WorkloadResult[] {
-  return (record?.workloads ?? []).map(({ name, verdict, measured, causes }) => ({
-    playbook: playbook.name,
-    name,
-    verdict,
-    measured,
-    causes: causes.map(({ id, text, patch }) => ({ id, text, patch })),
-  }));
+  return (record?.workloads ?? []).map(
+    ({ name, verdict, measured, causes, isPartial, isAdvisory }) => ({
+      playbook: playbook.name,
+      name,
+      verdict,
+      ...(isPartial && { isPartial }),
+      ...(isAdvisory && { isAdvisory }),
+      measured,
+      causes: causes.map(({ id, text, patch }) => ({ id, text, patch })),
+    }),
+  );
 }

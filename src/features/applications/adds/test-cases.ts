@@ -2,5 +2,10 @@ import type { TestCaseSource } from "../../../report/run/test-case.ts";
 import { workloadCase } from "../report/workload-case.ts";
 
 export const testCases: readonly TestCaseSource[] = [
-  { position: "after objectives", ofRun: ({ workloads = [] }) => workloads.map(workloadCase) },
+  {
+    position: "after objectives",
+    // A pipeline would count a row without a verdict as a pass or as an error.
+    ofRun: ({ workloads = [] }) =>
+      workloads.filter(({ isAdvisory }) => isAdvisory !== true).map(workloadCase),
+  },
 ];

@@ -91,6 +91,12 @@ export interface WorkloadResult<Words = string> {
   readonly name: string;
   readonly kind: string;
   readonly verdict: Verdict;
+  /** It passed on less than full evidence, such as bare connections or its replicas alone. */
+  readonly isPartial?: true;
+  /** It is inconclusive, but that has no part in the run's outcome. */
+  readonly isAdvisory?: true;
+  /** A sentence for each route or page that could not be asked. */
+  readonly untested?: readonly Words[];
   /** For a table: "0 requests", "3.1 s". */
   readonly measured: Words;
   /** Absent if no objective judged it, and up to 0.5. */

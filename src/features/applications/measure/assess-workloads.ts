@@ -6,10 +6,12 @@ import type { Collected } from "../../../measure/fold/collect.ts";
 import { joinSentences } from "../../../measure/fold/words.ts";
 import type { ObjectiveJudge, Opinion } from "../../../measure/judges/run-judge.ts";
 import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
+import { distinctTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { splitAdvice } from "../../../text/sentences.ts";
 import type { WorkloadResult } from "../core/records.ts";
-import { checkWorkloads, judgeWorkloads, listWatched } from "./workloads.ts";
+import { listWatched } from "./workload-facts.ts";
+import { checkWorkloads, describeNoCause, judgeWorkloads } from "./workloads.ts";
 
 export function assessWorkloads(
   collected: Collected,
@@ -17,12 +19,19 @@ export function assessWorkloads(
   judgeObjective: ObjectiveJudge,
 ): Opinion {
   const workloads = judgeWorkloads(collected, evidence, judgeObjective);
+  const untested = distinctTexts(workloads.flatMap((each) => each.untested ?? []));
   return {
     impactCheckers: {
       application: () =>
         checkWorkloads(workloads).map((result) => ({ ...result, isItemized: true })),
     },
-    listDrafts: () => workloads.map((workload) => workloadDraft(workload, collected.run)),
+    listDrafts: () => [
+      ...workloads.map((workload) => workloadDraft(workload, collected.run)),
+      ...untested.map(
+        (what): Draft => ({ kind: "caveat", subject: say`Note`, what, verdict: null }),
+      ),
+    ],
+    limitations: untested,
     coversObjective: (objective) => isToldByWorkloads(objective, workloads, collected, evidence),
     recordFields: () => (workloads.length > 0 ? { workloads } : {}),
   };
@@ -52,6 +61,8 @@ function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarte
     measured,
     limit,
     because,
+    isPartial,
+    isAdvisory,
     causes: [likely],
   } = workload;
   const draft: Draft = {
@@ -61,7 +72,8 @@ function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarte
     what: because,
     figure: measured,
     ...(limit !== undefined && { limit }),
-    verdict,
+    verdict: isAdvisory === true ? null : verdict,
+    ...(isPartial && { isPartial }),
     // A workload without a cause of its own may only depend on one that has.
     weight: WEIGHT.result + Number(likely !== undefined) + (workload.strain ?? 0),
   };
@@ -76,8 +88,10 @@ function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarte
           : joinSentences(advice, say`The report has each workload's patch.`),
     };
   }
+  if (verdict === "missed") return { ...draft, cause: describeNoCause(name) };
   const chosen = parameters["workloads"];
-  if (verdict !== "inconclusive" || limit !== undefined || typeof chosen !== "string") return draft;
+  if (draft.verdict !== "inconclusive" || limit !== undefined || typeof chosen !== "string")
+    return draft;
   return {
     ...draft,
     what: splitAdvice(because).what,

@@ -1,22 +1,34 @@
-// Judges each workload of an application apart, and names the likely causes of its failure.
+// Judges each workload of an application apart. A pass needs its requests and its replicas.
 
-import type { Disruption } from "../../../core/application/disruption.ts";
-import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
-import { opFacts } from "../../../core/operations/index.ts";
+import { isSpared } from "../../../core/application/roles.ts";
+import type { Harm } from "../../../core/harm.ts";
 import { declaredProbe } from "../../../core/records/customers.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
-import { type CheckResult, worstVerdict } from "../../../measure/checkers/checker.ts";
+import { type CheckResult, results, worstVerdict } from "../../../measure/checkers/checker.ts";
 import { limitText } from "../../../measure/findings/names.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
 import { limitStrain } from "../../../measure/fold/limit-usage.ts";
+import { joinSentences } from "../../../measure/fold/words.ts";
+import { listHarms } from "../../../measure/harms/list.ts";
 import type { ObjectiveJudge } from "../../../measure/judges/run-judge.ts";
 import type { Evidence } from "../../../measure/recovery.ts";
 import { sentence } from "../../../text/layout.ts";
-import { abbreviateList } from "../../../text/lists.ts";
-import { say, type Text } from "../../../text/say.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
 import type { WorkloadResult, WorkloadWatched } from "../core/records.ts";
 import { explainFailure } from "./explain-failure.ts";
+import { listWorkloadFacts, type WorkloadFacts } from "./workload-facts.ts";
+
+type Row = Omit<WorkloadResult<Text>, "name" | "kind" | "requests" | "causes">;
+
+interface Measurements extends WorkloadFacts {
+  readonly name: string;
+  /** The worst result of its requests against the playbook's limits. */
+  readonly worst: ObjectiveResult<Text> | undefined;
+  readonly harms: readonly Harm<Text>[];
+  /** Each of its probes ended with an answer, after the fault. */
+  readonly isAnswering: boolean;
+}
 
 /** Empty unless a probe watches workloads and a fault was injected. */
 export function judgeWorkloads(
@@ -24,130 +36,177 @@ export function judgeWorkloads(
   evidence: Evidence,
   judge: ObjectiveJudge,
 ): readonly WorkloadResult<Text>[] {
-  const faults = collected.steps.flatMap(({ acts }) =>
-    acts.filter(({ phase, ok }) => phase === "break" && ok),
-  );
-  if (faults.length === 0) return [];
-  const disruptions = faults.flatMap(
-    ({ op, evidence }) => opFacts(op).disrupts?.(op, evidence) ?? [],
-  );
-  return listWatched(collected).flatMap(
-    (watched) => judgeWorkload(watched, disruptions, collected, evidence, judge) ?? [],
-  );
+  const all = listWorkloadFacts(collected);
+  const harms = all.length === 0 ? [] : listHarms(collected, evidence);
+  return all.flatMap((facts) => {
+    const { watched, hit, isStuck, placed } = facts;
+    const { name, kind } = watched.traits;
+    const seen: Measurements = {
+      ...facts,
+      name,
+      worst: findWorstResult(watched, collected, judge),
+      harms: harms.filter(({ subject }) => watched.probes.includes(subject)),
+      isAnswering: watched.probes.every((probe) => endsWithAnswer(probe, evidence)),
+    };
+    const row = findMiss(seen) ?? findUntested(seen) ?? judgeTested(seen);
+    if (row === null) return [];
+    const hasFailedRequests = seen.worst?.verdict === "missed" || staysDown(seen);
+    const untested = (watched.untested ?? []).map(({ subject, why, message }) =>
+      sentence(say`${subject} was not tested: ${recordedText(why, message)}`),
+    );
+    return {
+      name,
+      kind,
+      requests: placed.map(({ request }) => request),
+      ...row,
+      ...(untested.length > 0 && { untested }),
+      ...(row.verdict === "missed"
+        ? explainFailure({ watched, hit, isStuck, hasFailedRequests }, collected, evidence)
+        : { causes: [] }),
+    };
+  });
 }
 
-export function listWatched({ entries }: Collected): readonly WorkloadWatched[] {
-  return entries.filter((event) => event.type === "workload.watched").map(({ data }) => data);
-}
-
-function judgeWorkload(
-  watched: WorkloadWatched,
-  disruptions: readonly Disruption[],
-  collected: Collected,
-  evidence: Evidence,
+function findWorstResult(
+  { probes, role }: WorkloadWatched,
+  { objectives }: Collected,
   judge: ObjectiveJudge,
-): WorkloadResult<Text> | null {
-  const { traits, probes } = watched;
-  const { name, kind } = traits;
-  const placed = collected.placed.filter(({ probe }) => probes.includes(probe));
-  const about = { name, kind, requests: placed.map(({ request }) => request) };
-  const judged = collected.objectives.flatMap((spec) =>
+): ObjectiveResult<Text> | undefined {
+  if (isSpared(role)) return undefined;
+  const judged = objectives.flatMap((spec) =>
     probes
       .filter((probe) => spec.probes.length === 0 || spec.probes.includes(declaredProbe(probe)))
       .flatMap((probe) => judge({ ...spec, probes: [probe] }) ?? []),
   );
-  const worst = judged.find(({ verdict }) => verdict === worstVerdict(judged));
-  const hit = disruptions.find((disruption) => isHit(traits, disruption));
-  const isStuck = hit?.stuck?.some((each) => listNames(traits).includes(each)) === true;
-  const hasFailedRequests = worst?.verdict === "missed";
-  if (isStuck || hasFailedRequests) {
-    return {
-      ...about,
-      verdict: "missed",
-      ...(hasFailedRequests ? pickWords(worst, about.requests) : describeStuck(name, hit)),
-      ...explainFailure({ watched, hit, isStuck, hasFailedRequests }, collected, evidence),
-    };
-  }
-  const isElsewhere =
-    watched.isBystander === true && (hit === undefined || watched.unasked !== undefined);
-  if (isElsewhere) return null;
-  // A fault that takes no pods, such as a lost etcd member, concerns every workload.
-  const untested = explainUntested(watched, hit !== undefined || disruptions.length === 0);
-  if (untested !== null)
-    return {
-      ...about,
-      verdict: "inconclusive",
-      measured: say`not tested`,
-      because: untested,
-      causes: [],
-    };
-  return worst === undefined
-    ? null
-    : { ...about, verdict: worst.verdict, ...pickWords(worst, about.requests), causes: [] };
+  return judged
+    .filter(({ verdict }) => verdict === worstVerdict(judged))
+    .toSorted((a, b) => limitStrain(b) - limitStrain(a))[0];
 }
 
-type Words = Pick<WorkloadResult<Text>, "measured" | "limit" | "strain" | "because">;
+function endsWithAnswer(probe: string, { timelines, windows }: Evidence): boolean {
+  const timeline = timelines.get(probe);
+  const troubleMs = Math.max(windows.at(-1)?.faultAtMs ?? 0, timeline?.failedDueMs.at(-1) ?? 0);
+  return (timeline?.acksMs.at(-1) ?? 0) > troubleMs;
+}
 
-function pickWords(result: ObjectiveResult<Text>, requests: readonly string[]): Words {
-  const figure =
-    result.spec.promise.kind === "failed-requests" && result.measuredValue !== null
-      ? say`${result.measured} failed{@workload}`
-      : result.measured;
-  // A connection succeeds even while the application answers with errors.
-  const isBare = requests.every((request) => request.startsWith("TCP "));
+function staysDown({ harms, watched }: Measurements): boolean {
+  return watched.role !== undefined && harms.some(({ lasts }) => lasts === true);
+}
+
+/** Harm that was measured fails a workload in any role. Lasting harm comes first. */
+function findMiss(seen: Measurements): Row | null {
+  const { name, settled, worst, isStuck, hit } = seen;
+  const miss = (measured: Text, because: Text): Row => ({ verdict: "missed", measured, because });
+  if (settled?.status === "crash-looping")
+    return miss(say`keeps crashing`, say`A pod of ${name} keeps crashing since the fault.`);
+  if (settled?.status === "missing" && !isStuck)
+    return miss(
+      say`replicas back: ${settled.ready} of ${settled.desired}`,
+      say`Not all replicas of ${name} came back: ${settled.ready} of ${settled.desired}.`,
+    );
+  if (staysDown(seen))
+    return miss(
+      say`did not recover{@workload}`,
+      say`Requests to ${name} were still failing when the drill ended.`,
+    );
+  if (worst?.verdict === "missed") return describeResult(worst, seen);
+  if (!isStuck) return null;
+  return hit?.type === "eviction"
+    ? miss(say`drain blocked`, say`The drain could not evict a pod of ${name}.`)
+    : miss(say`rollout stuck`, say`The rollout of ${name} did not finish.`);
+}
+
+function advise(measured: Text, because: Text): Row {
+  return { verdict: "inconclusive", isAdvisory: true, measured, because };
+}
+
+/** Only a selected workload behind a Service keeps the run from passing if it is not tested. */
+function findUntested({ name, watched, isConcerned, isOnDrainedNode }: Measurements): Row | null {
+  const { role, unasked, message, isWorker, isBystander } = watched;
+  if (role === "left-out") return advise(say`left out{@workload}`, say`You left ${name} out.`);
+  if (unasked === undefined && (isConcerned || role === "onlooker")) return null;
+  const why =
+    unasked === undefined
+      ? say`The fault did not reach a pod of ${name}, so that workload was not tested.`
+      : sentence(say`could not test ${name}: ${recordedText(unasked, message)}`);
+  const isOptional = isBystander === true || isWorker === true || role === "onlooker";
+  if (isOptional || (isOnDrainedNode && unasked === undefined)) return advise(say`not tested`, why);
+  const leaveOut = say`To leave it out, add "-${name}" to the parameter "workloads".`;
   return {
-    measured: isBare ? say`${figure} (connections only)` : figure,
-    limit: limitText(result.spec.promise),
-    strain: limitStrain(result),
-    because: result.because,
+    verdict: "inconclusive",
+    measured: say`not tested`,
+    because: joinSentences(why, leaveOut),
   };
 }
 
-/** The workload's name and those of its pods. */
-function listNames({ name, pods }: WorkloadTraits): readonly string[] {
-  const [namespace] = name.split("/");
-  return [name, ...pods.map((pod) => `${namespace}/${pod.name}`)];
+function judgeTested(seen: Measurements): Row | null {
+  const { name, watched, worst, settled, harms, isStranded, isAnswering } = seen;
+  if (worst !== undefined) return describeResult(worst, seen);
+  if (watched.role === undefined) return null;
+  if (isStranded || harms.some(({ untilUndo }) => untilUndo === true))
+    return advise(
+      say`down until the undo`,
+      say`No recovery of ${name} was seen before Firedrill undid the fault, and no limit applies to it.`,
+    );
+  if (settled?.status !== "steady" || !isAnswering)
+    return advise(say`not tested`, say`Firedrill could not check whether ${name} recovered.`);
+  const partial = { verdict: "met", isPartial: true } as const;
+  if (watched.probes.length === 0)
+    return {
+      ...partial,
+      measured: say`${settled.ready} of ${settled.desired} ready (replicas only)`,
+      because: say`All replicas of ${name} were ready and steady after the fault. It got no request.`,
+    };
+  const failed = Math.max(0, ...harms.map(({ count }) => count));
+  const figure = say`${say`${counted(failed, "request")}`} failed{@workload}`;
+  return {
+    ...partial,
+    measured: qualify(
+      failed === 0 ? say`${figure} (not selected)` : say`${figure}, then it recovered`,
+      seen,
+    ),
+    because: say`No limit applies to ${name}, and it answered again after the fault.`,
+  };
 }
 
-function isHit(traits: WorkloadTraits, disruption: Disruption): boolean {
-  const { workloads = [], pods = [], nodes = [] } = disruption;
-  return (
-    listNames(traits).some((name) => workloads.includes(name) || pods.includes(name)) ||
-    traits.pods.some(({ node }) => nodes.includes(node))
-  );
+function describeResult(result: ObjectiveResult<Text>, seen: Measurements): Row {
+  const { verdict, spec, measured, measuredValue, because } = result;
+  const isCount = spec.promise.kind === "failed-requests" && measuredValue !== null;
+  return {
+    verdict,
+    measured: qualify(isCount ? say`${measured} failed{@workload}` : measured, seen),
+    limit: limitText(spec.promise),
+    strain: limitStrain(result),
+    because,
+    ...(verdict === "met" && findGap(seen) !== null && { isPartial: true }),
+  };
 }
 
-function describeStuck(name: string, hit: Disruption | undefined): Words {
-  return hit?.type === "eviction"
-    ? { measured: say`drain blocked`, because: say`The drain could not evict a pod of ${name}.` }
-    : { measured: say`rollout stuck`, because: say`The rollout of ${name} did not finish.` };
+function qualify(figure: Text, seen: Measurements): Text {
+  const gap = findGap(seen);
+  return gap === null ? figure : say`${figure} (${gap})`;
 }
 
-function explainUntested(
-  { traits, unasked, message }: WorkloadWatched,
-  wasHit: boolean,
-): Text | null {
-  const { name } = traits;
-  const leaveOut = say`To leave it out, add "-${name}" to the parameter "workloads".`;
-  if (unasked !== undefined)
-    return say`${sentence(say`could not test ${name}: ${recordedText(unasked, message)}`)} ${leaveOut}{@sentences}`;
-  return wasHit
-    ? null
-    : say`${say`The fault did not reach a pod of ${name}, so that workload was not tested.`} ${leaveOut}{@sentences}`;
+/** The part of a full pass that the run has no evidence for. */
+function findGap({ placed, watched, settled }: Measurements): Text | null {
+  // A connection succeeds even while the application answers with errors.
+  if (placed.every(({ request }) => request.startsWith("TCP "))) return say`connections only`;
+  const [untested] = watched.untested ?? [];
+  if (untested !== undefined) return say`without ${untested.subject}{@untested}`;
+  const isUnchecked = watched.role !== undefined && (settled?.status ?? "unknown") === "unknown";
+  return isUnchecked ? say`replicas not checked` : null;
 }
 
-/** The objectives already report failed requests, so this adds their causes and what is untested. */
+/** The objectives already report missed limits, so this adds all else, and the causes. */
 export function checkWorkloads(workloads: readonly WorkloadResult<Text>[]): readonly CheckResult[] {
-  const failed = workloads.filter(({ verdict }) => verdict === "missed");
-  const explained = failed.filter(({ causes }) => causes.length > 0).map(({ name }) => name);
-  return workloads.flatMap(({ name, verdict, because, causes }): readonly CheckResult[] => {
-    if (verdict !== "missed") return verdict === "met" ? [] : [{ verdict, text: because }];
-    if (causes.length > 0) return causes.map(({ text }) => ({ verdict, text }));
-    const check = say`No setting of ${name} explains its failure. Check that it is ready only once it can serve, and still serves during its preStop hook.`;
-    const text =
-      explained.length === 0
-        ? check
-        : say`${check} ${say`If it depends on ${abbreviateList(explained)}, fix that first.`}{@sentences}`;
-    return [{ verdict, text }];
+  return workloads.flatMap(({ name, verdict, because, causes, limit, isAdvisory }) => {
+    if (verdict === "met" || isAdvisory === true) return [];
+    if (verdict === "inconclusive") return results(verdict, [because]);
+    const explained = causes.length > 0 ? causes.map(({ text }) => text) : [describeNoCause(name)];
+    return results(verdict, [...(limit === undefined ? [because] : []), ...explained]);
   });
+}
+
+export function describeNoCause(name: string): Text {
+  return say`Cause not found for ${name}. The report shows what its pods were doing.`;
 }

@@ -1,29 +1,31 @@
-// Each workload's result with the changes to make, and what was deployed.
+// Each workload's result, and what was deployed.
+
 import type { RunRecord } from "../../../core/records/record.ts";
 import {
   badge,
   code,
+  type Inline,
   paragraph,
   phrase,
   plainTable,
   type Section,
-  section,
   table,
-  verdictBadge,
   withNote,
 } from "../../../report/document/model.ts";
+import { findingBadge, PARTIAL_SIGN } from "../../../report/opening/one-run.ts";
 import { listNames } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
+import type { WorkloadResult } from "../core/records.ts";
 import { DEPLOYED_COLUMNS, listDeployed, tabulateWorkloads } from "./workload-table.ts";
 
 export function workloadsPart({ workloads }: RunRecord): Section | null {
   if (workloads === undefined) return null;
   const title = say`Workloads`;
-  const rows = workloads.map(({ name, kind, verdict, measured, because, requests }) => [
-    withNote(name, kind),
-    verdictBadge(verdict),
-    withNote(measured, verdict === "inconclusive" ? because : ""),
-    phrase(...requests.map(code)),
+  const rows = workloads.map((each) => [
+    withNote(each.name, each.kind),
+    findingBadge({ ...each, verdict: each.isAdvisory === true ? null : each.verdict }),
+    withNote(each.measured, each.verdict === "inconclusive" ? each.because : ""),
+    phrase(...each.requests.map(code)),
   ]);
   const columns = [say`Workload`, say`Verdict`, say`Measured`, say`Request`];
   return {
@@ -58,11 +60,27 @@ export function deployedPart({ facts }: RunRecord): Section | null {
 export function workloadMatrix(records: readonly RunRecord[]): Section | null {
   const matrix = tabulateWorkloads(records);
   if (matrix === null) return null;
-  const rows = matrix.rows.map(({ workload, cells }) => [
-    workload,
-    ...cells.map((cell) => (cell === null ? "" : badge(cell.verdict, cell.measured))),
-  ]);
-  return section("workloads", say`Workloads`, [
-    plainTable(say`Workloads`, [say`Workload`, ...matrix.columns], rows),
-  ]);
+  const title = say`Workloads`;
+  const hasPartial = matrix.rows.some(({ cells }) => cells.some((cell) => cell?.isPartial));
+  return {
+    id: "workloads",
+    title,
+    isAlwaysShown: true,
+    body: [
+      table({
+        caption: title,
+        captionHidden: true,
+        isCompact: true,
+        columns: [say`Workload`, ...matrix.columns].map((each) => ({ title: each })),
+        rows: matrix.rows.map(({ workload, cells }) => [workload, ...cells.map(cellBadge)]),
+      }),
+      hasPartial && paragraph(say`${PARTIAL_SIGN} means partly tested.`),
+    ],
+  };
+}
+
+function cellBadge(cell: WorkloadResult | null): Inline {
+  if (cell === null) return badge("none", say`not tested`);
+  if (cell.isPartial === true) return badge("none", cell.measured, PARTIAL_SIGN);
+  return badge(cell.isAdvisory === true ? "none" : cell.verdict, cell.measured);
 }

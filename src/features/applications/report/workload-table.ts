@@ -16,17 +16,23 @@ export interface WorkloadTable {
   }[];
 }
 
-const WORST_FIRST = ["missed", "inconclusive", "met"];
+/** The worst comes first. A run that had nothing to say about a workload comes last. */
+function rank({ verdict, isAdvisory, isPartial, strain = 0 }: WorkloadResult): number {
+  if (isAdvisory === true) return 10;
+  return { missed: 0, inconclusive: 2, met: isPartial === true ? 4 : 6 }[verdict] - strain;
+}
 
 /** Workloads against playbooks, with the worst run of each. Null if none was judged. */
 export function tabulateWorkloads(records: readonly RunRecord[]): WorkloadTable | null {
   const judged = records.filter(({ workloads }) => workloads !== undefined);
   if (judged.length === 0) return null;
-  const byPlaybook = [...groupBy(judged, ({ run }) => run.playbook.title)];
+  // A drill that ended before its fault keeps its column.
+  const drills = records.filter(
+    (record) => judged.includes(record) || "workloads" in record.run.parameters,
+  );
+  const byPlaybook = [...groupBy(drills, ({ run }) => run.playbook.title)];
   const listResults = (some: readonly RunRecord[]): readonly WorkloadResult[] =>
-    some
-      .flatMap(({ workloads = [] }) => workloads)
-      .toSorted((a, b) => WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict));
+    some.flatMap(({ workloads = [] }) => workloads).toSorted((a, b) => rank(a) - rank(b));
   const names = new Set(listResults(judged).map(({ name }) => name));
   return {
     columns: byPlaybook.map(([title]) => title),

@@ -1,0 +1,50 @@
+// A lost node may take down a workload that the team left out, such as a test database. Failures of
+// workloads that still had pods elsewhere then say nothing about them.
+
+import { isSpared } from "../../../core/application/roles.ts";
+import { countsRequests, isServiceRto } from "../../../core/objective.ts";
+import type { ObjectiveResult } from "../../../core/records/record.ts";
+import type { Collected } from "../../../measure/fold/collect.ts";
+import { judgeObjective } from "../../../measure/objectives.ts";
+import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
+import { abbreviateList } from "../../../text/lists.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { listWorkloadFacts, type WorkloadFacts } from "./workload-facts.ts";
+
+const NO_SENTINEL = { check: null, everyMs: null, proofs: [] };
+
+/** Makes a missed objective inconclusive if a spared workload's outage may explain the miss. */
+export function voidIfSparedWasLost(
+  result: ObjectiveResult<Text>,
+  collected: Collected,
+  evidence: Evidence,
+): ObjectiveResult<Text> {
+  const { spec, verdict } = result;
+  if (verdict !== "missed" || !(isServiceRto(spec) || countsRequests(spec.promise))) return result;
+  const all = listWorkloadFacts(collected);
+  const lost = all.filter(isLostDependency).map(({ watched }) => watched.traits.name);
+  if (lost.length === 0) return result;
+  const excused = new Set(
+    all.flatMap(({ watched, isStranded }) => (isStranded ? [] : watched.probes)),
+  );
+  const probes = pickTimelines(evidence, spec.probes)
+    .timelines.map(({ series }) => series.probe)
+    .filter((probe) => !excused.has(probe));
+  const isMissedAnyway =
+    probes.length > 0 &&
+    judgeObjective({ ...spec, probes }, evidence, NO_SENTINEL).verdict === "missed";
+  if (isMissedAnyway) return result;
+  const names = abbreviateList(lost);
+  return {
+    ...result,
+    verdict: "inconclusive",
+    because: say`The lost node also ran ${names}, which you left out, and that may explain the failed requests. Pin ${names} to a node of its own, such as the control plane.`,
+    remedy: { change: "nothing" },
+  };
+}
+
+/** Nothing sends requests to a workload without a port. A store's one lost pod may be its primary. */
+function isLostDependency({ watched: { role, traits }, hit, isStranded }: WorkloadFacts): boolean {
+  const isStore = traits.kind === "StatefulSet" || traits.hasVolumeClaim === true;
+  return isSpared(role) && hit?.type === "node" && traits.port !== 0 && (isStranded || isStore);
+}

@@ -1,0 +1,87 @@
+// Gathers what a run recorded about each workload: the fault's reach, its probes and its replicas.
+import type { Disruption } from "../../../core/application/disruption.ts";
+import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
+import { opFacts } from "../../../core/operations/index.ts";
+import type { ProbePlaced } from "../../../core/records/customers.ts";
+import type { Collected } from "../../../measure/fold/collect.ts";
+import type { WorkloadSettled, WorkloadWatched } from "../core/records.ts";
+import { readPodHistory } from "./pod-history.ts";
+
+export interface WorkloadFacts {
+  readonly watched: WorkloadWatched;
+  /** Undefined if no fault reached its pods. */
+  readonly hit: Disruption | undefined;
+  /** A fault that takes no pods, such as a lost etcd member, concerns every workload. */
+  readonly isConcerned: boolean;
+  /** Its pods could not be evicted or replaced. */
+  readonly isStuck: boolean;
+  /** All its pods were on a lost node. */
+  readonly isStranded: boolean;
+  /** The drained node ran one of its pods, which the drain may have left in place. */
+  readonly isOnDrainedNode: boolean;
+  readonly placed: readonly ProbePlaced[];
+  readonly settled: WorkloadSettled | undefined;
+}
+
+/** Empty unless a probe watches workloads and a fault was injected. */
+export function listWorkloadFacts(collected: Collected): readonly WorkloadFacts[] {
+  const faults = collected.steps.flatMap(({ acts }) =>
+    acts.filter(({ phase, ok }) => phase === "break" && ok),
+  );
+  if (faults.length === 0) return [];
+  const disruptions = faults.flatMap(
+    ({ op, evidence }) => opFacts(op).disrupts?.(op, evidence) ?? [],
+  );
+  const settled = collected.entries.flatMap((event) =>
+    event.type === "workload.settled" ? [event.data] : [],
+  );
+  return listWatched(collected).map((watched) => {
+    const { traits, probes } = watched;
+    const hit = disruptions.find((disruption) => isHit(watched, disruption, collected));
+    return {
+      watched,
+      hit,
+      isConcerned: hit !== undefined || disruptions.length === 0,
+      isStuck: hit !== undefined && holdsUp(traits, hit),
+      isStranded:
+        hit?.type === "node" && traits.pods.every(({ node }) => hit.nodes?.includes(node)),
+      isOnDrainedNode: disruptions.some(
+        ({ type, nodes = [] }) =>
+          type === "eviction" && traits.pods.some(({ node }) => nodes.includes(node)),
+      ),
+      placed: collected.placed.filter(({ probe }) => probes.includes(probe)),
+      settled: settled.findLast(({ workload }) => workload === traits.name),
+    };
+  });
+}
+
+export function listWatched({ entries }: Collected): readonly WorkloadWatched[] {
+  return entries.filter((event) => event.type === "workload.watched").map(({ data }) => data);
+}
+
+function isHit(
+  { traits, role }: WorkloadWatched,
+  disruption: Disruption,
+  collected: Collected,
+): boolean {
+  const { type, workloads = [], pods = [], nodes = [] } = disruption;
+  if (listOwnNames(traits).some((name) => workloads.includes(name) || pods.includes(name)))
+    return true;
+  if (!traits.pods.some(({ node }) => nodes.includes(node))) return false;
+  if (type !== "eviction" || role === undefined || holdsUp(traits, disruption)) return true;
+  // A drain leaves some pods in place, such as a DaemonSet's.
+  const history = readPodHistory(collected, traits.name);
+  return (
+    history.length === 0 || history.some(({ state }) => state === "terminating" || state === "gone")
+  );
+}
+
+function holdsUp(traits: WorkloadTraits, { stuck = [] }: Disruption): boolean {
+  return listOwnNames(traits).some((name) => stuck.includes(name));
+}
+
+/** The workload's name and those of its pods. */
+function listOwnNames({ name, pods }: WorkloadTraits): readonly string[] {
+  const [namespace] = name.split("/");
+  return [name, ...pods.map((pod) => `${namespace}/${pod.name}`)];
+}
