@@ -1,4 +1,4 @@
-import { messageText, type Text } from "../text/say.ts";
+import { messageText, say, type Text } from "../text/say.ts";
 
 /**
  * The cause of a run ending before its method was done, passed as the reason of the run's abort
@@ -17,4 +17,11 @@ export class RunAborted extends Error {
     this.said = reason;
     this.voidsResult = voidsResult;
   }
+}
+
+export function stoppedOnRequest(reason: string): RunAborted {
+  return new RunAborted(
+    "stop",
+    say`firedrill stop: ${reason === "" ? say`no reason given` : reason}`,
+  );
 }

@@ -38,7 +38,7 @@ const DATA_CHECK_PAUSE_MS = 500;
 
 /**
  * Checks the playbook's `after.expect`; a failure is a finding. `leftBroken` means that an undo
- * failed.
+ * failed. Throws the reason of `signal`, and records nothing for a check that this cuts short.
  */
 export async function checkAfter(
   options: Pick<RunOptions, "playbook" | "registry">,
@@ -46,6 +46,7 @@ export async function checkAfter(
   journal: Journal,
   leftBroken: boolean,
   hopeless?: AbortSignal,
+  signal = new AbortController().signal,
 ): Promise<void> {
   // The checks share the wait for recovery, but each gets its turn, and no poll is cut short.
   let waitMs = options.playbook.after.recoverWithinMs;
@@ -60,7 +61,7 @@ export async function checkAfter(
       context.checkContext(expectation),
       "after",
       null,
-      new AbortController().signal,
+      signal,
       hopeless,
     ).catch(
       (error: unknown): AssertionChecked => ({
@@ -76,6 +77,7 @@ export async function checkAfter(
         withinMs: expectation.withinMs,
       }),
     );
+    signal.throwIfAborted();
     waitMs -= Math.max(0, journal.nowMs() - fromMs - checkTimeMs(options.registry, expectation));
     appendIfPossible(journal, {
       type: "assertion.checked",

@@ -29,7 +29,7 @@ import { gentlePace, throttleReads } from "./plan/pace.ts";
 import { supplyDefaults } from "./plan/supply.ts";
 import { prepareRun, spendApproval } from "./prepare.ts";
 import { measureRecovery } from "./run/measure-recovery.ts";
-import type { RunHooks, RunObserver } from "./run/observer.ts";
+import type { RunHooks, RunObserver, StartedRun } from "./run/observer.ts";
 import { announceVerdict, sealJournal } from "./run/seal.ts";
 import { startProbing } from "./run/start-probing.ts";
 import { startWatches } from "./run/start-watches.ts";
@@ -139,7 +139,7 @@ export async function runPlaybook(
     return close({ runId, dir, ...ended }, journal.head());
   } catch (error) {
     const expected = error instanceof FiredrillError;
-    if (journal === null) closeActive(options.home, runId);
+    if (journal === null || journal.count() === 0) closeActive(options.home, runId);
     const outcome: Outcome =
       expected && (error.code === "LOCKED" || error.code === "GUARD_REFUSED") ? "refused" : "error";
     const why = errorDetails(error);
@@ -213,9 +213,9 @@ async function runJournaled(
     isGone = broken && (await noteLostTarget(context, endedEarly))?.gone === true;
     if (!isGone) {
       const end = { endedEarly, broken, baseline };
-      await measureRecovery(options, context, measure, end, stop.signal);
+      await measureRecovery(options, context, measure, end, stop);
     }
-    if (!isGone && !endedEarly) for (const each of hooks) await each.afterRecovery?.();
+    if (!isGone && !endedEarly) await endRecovery(run, hooks);
   } catch (error) {
     noteEarlyEnd(journal, error);
     if (context !== null) await undoAll(context);
@@ -226,6 +226,15 @@ async function runJournaled(
   stop[Symbol.dispose]();
   relays[Symbol.dispose]();
   return await judgeRun(opened, hooks, userSignal);
+}
+
+/** A stop has cut the wait for the recovery short, so such a run can't pass. */
+async function endRecovery(
+  { journal, stop }: StartedRun,
+  hooks: readonly RunHooks[],
+): Promise<void> {
+  if (stop.byUser.aborted) noteEarlyEnd(journal, stop.byUser.reason);
+  else for (const each of hooks) await each.afterRecovery?.();
 }
 
 function describeActiveRun(

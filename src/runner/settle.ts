@@ -15,7 +15,7 @@ import type { Live, LiveProbe } from "./live.ts";
 import type { Watch } from "./watch/watch.ts";
 
 /** Time to wait after an abort, for redundancy only, since no measurement is needed any more. */
-const ABORTED_WAIT_MS = 30_000;
+export const ABORTED_WAIT_MS = 30_000;
 
 /**
  * If the runner keeps stalling, no hold window is free of stalls; after this long the run is judged
@@ -40,17 +40,21 @@ export interface SettleOptions {
 /**
  * Waits until everything has been recovered for the hold window, then soaks. The window must be one
  * that can't hide an interruption. Gives up after `recoverWithin` and reports what is missing.
+ * Throws the reason of `signal`.
  */
-export async function settleDown(options: SettleOptions): Promise<void> {
-  if (!(await waitForRecovery(options)) || options.aborted) return;
+export async function settleDown(
+  options: SettleOptions,
+  signal = new AbortController().signal,
+): Promise<void> {
+  if (!(await waitForRecovery(options, signal)) || options.aborted) return;
   const soakedFromMs = options.journal.nowMs();
-  await soak(options);
-  await outlastFault(options);
+  await soak(options, signal);
+  await outlastFault(options, signal);
   const interrupted = interruptedSince(options, soakedFromMs);
-  if (interrupted !== null && !(await waitForRecovery(options, undefined, interrupted))) return;
-  await proveHold(options);
+  if (interrupted !== null && !(await waitForRecovery(options, signal, interrupted))) return;
+  await proveHold(options, signal);
   // An outage may also begin while the hold is being confirmed.
-  if (findDownProbe(options, "all") !== undefined) await waitForRecovery(options);
+  if (findDownProbe(options, "all") !== undefined) await waitForRecovery(options, signal);
 }
 
 /**
@@ -108,7 +112,7 @@ function isRedundancyProbe({ probes }: Playbook, { probe, lastOkMs }: LiveProbe)
 
 /** Like `settleDown` without the soak, for use mid-run before an unrelated outage. */
 export async function recoverBetween(options: SettleOptions, signal: AbortSignal): Promise<void> {
-  if (await waitForRecovery(options, signal)) await proveHold(options);
+  if (await waitForRecovery(options, signal)) await proveHold(options, signal);
   signal.throwIfAborted();
 }
 
@@ -228,8 +232,8 @@ async function waitForRecovery(
   }
 }
 
-async function proveHold({ playbook, live }: SettleOptions): Promise<void> {
-  using budget = deadline(say`confirming that the recovery is stable`, PROOF_WAIT_MS);
+async function proveHold({ playbook, live }: SettleOptions, signal: AbortSignal): Promise<void> {
+  using budget = deadline(say`confirming that the recovery is stable`, PROOF_WAIT_MS, signal);
   const needed = awaitedProbes(playbook);
   const isProved = (): boolean =>
     live
@@ -242,23 +246,25 @@ async function proveHold({ playbook, live }: SettleOptions): Promise<void> {
 }
 
 /** A probe that never failed has been healthy since before the fault, but that time doesn't count. */
-async function outlastFault({ playbook, watch, journal }: SettleOptions): Promise<void> {
+async function outlastFault(
+  { playbook, watch, journal }: SettleOptions,
+  signal: AbortSignal,
+): Promise<void> {
   const needed = awaitedProbes(playbook);
   const sampleMs = Math.max(
     0,
     ...playbook.probes.filter(({ id }) => needed.has(id)).map(({ everyMs }) => everyMs),
   );
   const untilMs = (watch.injectedMs() ?? -Infinity) + playbook.after.recoveredForMs + sampleMs;
-  if (untilMs > journal.nowMs())
-    await sleep(untilMs - journal.nowMs(), new AbortController().signal);
+  if (untilMs > journal.nowMs()) await sleep(untilMs - journal.nowMs(), signal);
 }
 
-async function soak({ playbook, journal }: SettleOptions): Promise<void> {
+async function soak({ playbook, journal }: SettleOptions, signal: AbortSignal): Promise<void> {
   appendIfPossible(journal, {
     type: "hold",
     data: { step: "soak", plannedMs: playbook.after.soakMs },
   });
-  using budget = deadline(say`the soak`, playbook.after.soakMs + 60_000);
+  using budget = deadline(say`the soak`, playbook.after.soakMs + 60_000, signal);
   await sleep(playbook.after.soakMs, budget.signal);
 }
 

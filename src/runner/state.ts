@@ -87,7 +87,7 @@ export function isRunnerAlive(home: string, run: ActiveRun): boolean {
  * Whether the process is among the pids that we see. Runners of 0.1 and 0.2 hold no kernel lock, so
  * this is their only sign of life.
  */
-function isVisible(holder: Holder): boolean {
+export function isVisible(holder: Holder): boolean {
   const boot = bootId();
   const mayBeThisBoot = holder.bootId === boot || [holder.bootId, boot].includes(UNKNOWN_BOOT);
   return mayBeThisBoot && isAlive(holder.pid, holder.startTime);

@@ -32,6 +32,8 @@ export interface Patience {
   /** The time left for a recovery. Null if the run was cut short, so pods may just be starting. */
   readonly leftMs: () => number | null;
   readonly isAccepted?: boolean;
+  /** Ends the wait with what the last read found. */
+  readonly giveUp?: AbortSignal;
 }
 
 /** Also saves it for `recover`. Null without Kubernetes, or if it can't be read. */
@@ -98,14 +100,15 @@ function markVictims(baseline: Baseline, faults: readonly StepIntent[]): Baselin
 async function awaitReturn(
   kube: KubeClient,
   baseline: Baseline,
-  { leftMs }: Patience,
+  { leftMs, giveUp }: Patience,
 ): Promise<readonly Down[]> {
   const startedMs = monoMs();
   let down: readonly Down[] | undefined;
   return poll(
     async () => {
-      const isLast = monoMs() - startedMs >= CONFIRM_MS && (leftMs() ?? 0) <= 0;
-      using limit = deadline(say`recovery`, READ_WITHIN_MS);
+      const isOver = monoMs() - startedMs >= CONFIRM_MS && (leftMs() ?? 0) <= 0;
+      const isLast = isOver || giveUp?.aborted === true;
+      using limit = deadline(say`recovery`, READ_WITHIN_MS, giveUp);
       try {
         const suspects: Baseline["working"] = down?.map(({ was }) => was) ?? baseline.working;
         const shortages = await readShortages(kube, suspects, limit.signal);

@@ -26,6 +26,7 @@ import type { Adapters } from "../adapters.ts";
 import { type Live, liveProbes } from "../live.ts";
 import { GENTLE_POLL_MS } from "../plan/pace.ts";
 import { readCluster } from "../recheck.ts";
+import { withGrace } from "../run/with-grace.ts";
 import { type CheckContexts, openCheckContexts } from "./check-contexts.ts";
 import type { KeyFollower } from "./follow-keys.ts";
 import { logProbes } from "./log-probes.ts";
@@ -33,6 +34,8 @@ import { recordPressure } from "./pressure.ts";
 import { createRound } from "./round.ts";
 import { requireWorkingProbes } from "./working-probes.ts";
 
+/** The wait for requests in flight after a stop. */
+export const LAST_SAMPLES_MS = 3000;
 const BATCH_EVERY_MS = 250;
 /**
  * The wait for unanswered writes without a fence. etcd gives up on a write after 5 s + 2 × election
@@ -90,9 +93,9 @@ export interface Measuring extends AsyncDisposable {
   readonly waitUntilNothingCanLand: (signal: AbortSignal) => Promise<void>;
   /**
    * Stops the probes and the sentinel, once, and waits for in-flight samples. Assertions keep
-   * tracking until the end.
+   * tracking until the end. `signal` ends the wait.
    */
-  readonly stop: () => Promise<void>;
+  readonly stop: (signal?: AbortSignal) => Promise<void>;
 }
 
 export async function startMeasuring(
@@ -133,8 +136,8 @@ export async function startMeasuring(
   const startedMs = journal.nowMs();
   const round = createRound(run, journal.nowMs);
   let stopping: Promise<void> | null = null;
-  const stop = (): Promise<void> => {
-    stopping ??= stopProbes(run, pressure, journal);
+  const stop = (giveUp?: AbortSignal): Promise<void> => {
+    stopping ??= stopProbes(run, pressure, journal, giveUp);
     return stopping;
   };
   const endChecks = opening.keep();
@@ -171,7 +174,7 @@ export async function startMeasuring(
     },
     stop,
     [Symbol.asyncDispose]: async () => {
-      await stop();
+      await withGrace(signal, LAST_SAMPLES_MS, stop);
       await endChecks();
     },
   };
@@ -235,8 +238,9 @@ async function stopProbes(
   run: ProbeRun,
   pressure: ReturnType<typeof recordPressure>,
   journal: Journal,
+  giveUp: AbortSignal | undefined,
 ): Promise<void> {
-  using budget = deadline(say`stopping the probes`, 60_000);
+  using budget = deadline(say`stopping the probes`, 60_000, giveUp);
   const atMs = journal.nowMs();
   await run.stop(budget.signal).catch((error: unknown) =>
     appendIfPossible(journal, {

@@ -5,10 +5,15 @@ import type { Baseline } from "../down/read.ts";
 import { reportStillDown } from "../down/still-down.ts";
 import { checkAfter, lastDataCheck } from "../finish.ts";
 import { awaitEnoughRequests } from "../guards/enough-requests.ts";
-import type { Measuring } from "../measuring/measuring.ts";
+import { LAST_SAMPLES_MS, type Measuring } from "../measuring/measuring.ts";
 import type { RunOptions } from "../run-options.ts";
-import { listExcusedProbes, settleDown } from "../settle.ts";
+import { ABORTED_WAIT_MS, listExcusedProbes, settleDown } from "../settle.ts";
 import type { StepContext } from "../steps/context.ts";
+import type { StopConditions } from "../watch/stop-conditions.ts";
+import { withGrace } from "./with-grace.ts";
+
+/** The time that each wait still gets after a stop. */
+const HURRIED_MS = 1000;
 
 interface MethodEnd {
   readonly endedEarly: boolean;
@@ -22,34 +27,41 @@ export async function measureRecovery(
   context: StepContext,
   measure: Measuring,
   { endedEarly, broken, baseline }: MethodEnd,
-  signal: AbortSignal,
+  { signal, byUser }: Pick<StopConditions, "signal" | "byUser">,
 ): Promise<void> {
   const { playbook, watch, journal } = context;
   const settledByMs = journal.nowMs() + playbook.after.recoverWithinMs + playbook.after.soakMs;
   using deadlock = watchDeadlock(context.target.kube, baseline);
   const hopeless = deadlock.signal;
-  await settleDown({
-    playbook,
-    watch,
-    live: measure.live,
-    journal,
-    aborted: endedEarly || broken,
-    hopeless,
-  });
-  if (!endedEarly && !broken && !hopeless.aborted)
+  const isCutShort = (): boolean => endedEarly || broken || byUser.aborted;
+  // Lost writes can be counted only once etcd is back, and a real cluster's state is worth a wait.
+  const mayHurry = measure.sentinel === null && context.target.environment === "disposable";
+  const graceMs = mayHurry ? HURRIED_MS : ABORTED_WAIT_MS;
+  const settling = { playbook, watch, live: measure.live, journal, hopeless };
+  if (!isCutShort())
+    await withGrace(byUser, 0, (giveUp) => settleDown({ ...settling, aborted: false }, giveUp));
+  if (isCutShort())
+    await withGrace(byUser, graceMs, (giveUp) =>
+      settleDown({ ...settling, aborted: true }, giveUp),
+    );
+  if (!isCutShort() && !hopeless.aborted)
     await awaitEnoughRequests(playbook.objectives, journal, settledByMs, signal);
   // Stop before the data checks: etcd serves no writes while a member hashes its data, which takes
   // seconds for gigabytes.
-  await measure.stop();
+  await withGrace(byUser, Math.max(graceMs, LAST_SAMPLES_MS), measure.stop);
   // An undo that failed in the middle of the method is known only to the journal.
   const isFaultLeft = broken || openIntents(readJournal(journal.file).events).length > 0;
-  await checkAfter(options, context, journal, isFaultLeft, hopeless);
+  await withGrace(byUser, graceMs, (giveUp) =>
+    checkAfter(options, context, journal, isFaultLeft, hopeless, giveUp),
+  );
   await lastDataCheck(context, measure);
-  await context.nodeLeases?.finish(!endedEarly && !broken, signal);
+  await context.nodeLeases?.finish(!isCutShort(), signal);
   const isAccepted = listExcusedProbes(playbook).size > 0;
   const leftMs = (): number | null => {
-    if (endedEarly || broken) return null;
+    if (isCutShort()) return null;
     return isAccepted || hopeless.aborted || signal.aborted ? 0 : settledByMs - journal.nowMs();
   };
-  await reportStillDown(context, { leftMs, isAccepted });
+  await withGrace(byUser, graceMs, (giveUp) =>
+    reportStillDown(context, { leftMs, isAccepted, giveUp }),
+  );
 }

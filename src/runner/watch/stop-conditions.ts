@@ -7,7 +7,7 @@ import { say } from "../../text/say.ts";
 import { every } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { operatingSystem } from "../../util/os/index.ts";
-import { RunAborted } from "../abort.ts";
+import { RunAborted, stoppedOnRequest } from "../abort.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { Live } from "../live.ts";
 import { stopRequested } from "../state.ts";
@@ -19,6 +19,8 @@ const SLEPT_MS = 3000;
 export interface StopConditions extends Disposable {
   /** Aborts when the run must end; undo does not listen to it. */
   readonly signal: AbortSignal;
+  /** Aborts only for a signal or a request to stop, even after a guard has ended the method. */
+  readonly byUser: AbortSignal;
   /** Ends the run for a reason found elsewhere. */
   readonly end: (reason: RunAborted) => void;
   /** Supplies the probes' live view once it exists. */
@@ -35,10 +37,12 @@ export interface StopOptions {
 
 export function stopConditions(options: StopOptions, userSignal: AbortSignal): StopConditions {
   const controller = new AbortController();
+  const byUser = new AbortController();
   let live: Live | null = null;
   const end = (reason: unknown): void => {
+    if (!(reason instanceof RunAborted && reason.by === "guard")) byUser.abort(reason);
     if (controller.signal.aborted) return;
-    // Nothing listens to the signal while the recovery is measured.
+    // A guard doesn't end the measurement of the recovery.
     if (reason instanceof RunAborted && reason.voidsResult)
       appendIfPossible(options.journal, {
         type: "aborted",
@@ -62,10 +66,7 @@ export function stopConditions(options: StopOptions, userSignal: AbortSignal): S
         ),
       );
     const asked = stopRequested(options.home, options.runId);
-    if (asked !== null)
-      return end(
-        new RunAborted("stop", say`firedrill stop: ${asked === "" ? say`no reason given` : asked}`),
-      );
+    if (asked !== null) return end(stoppedOnRequest(asked));
     if (options.journal.diskFull())
       return end(new RunAborted("guard", say`the disk with the journal is full`));
     const nowMs = options.journal.nowMs();
@@ -91,6 +92,7 @@ export function stopConditions(options: StopOptions, userSignal: AbortSignal): S
   const ticking = every(POLL_EVERY_MS, checkConditions);
   return {
     signal: controller.signal,
+    byUser: byUser.signal,
     end,
     live: (given) => {
       live = given;
