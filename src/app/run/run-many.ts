@@ -6,7 +6,7 @@ import { EXIT, type Outcome } from "../../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
 import { type Invocation, plainInvocation } from "../../core/records/invocation.ts";
 import type { Target } from "../../core/target/target.ts";
-import type { TargetOverrides } from "../../core/target/target-type.ts";
+import type { TargetName, TargetOverrides } from "../../core/target/target-type.ts";
 import type { CountersignedPlan } from "../../evidence/approval/countersign.ts";
 import { featureRunPreparers } from "../../features/joined/run-preparers.ts";
 import { preloadProbes } from "../../probes/client.ts";
@@ -33,6 +33,7 @@ import {
   useTarget,
 } from "../target/use-target.ts";
 import { judgeApproval } from "./approval.ts";
+import { openSuite } from "./open-suites.ts";
 import { noteRefused } from "./refused.ts";
 import { type ReportOptions, type RunReports, reportRun } from "./reports.ts";
 import { requireReportsFolder } from "./resolve-reports-dir.ts";
@@ -95,6 +96,15 @@ export interface RunDone extends RunReports {
 export async function runMany(io: Io, options: RunManyOptions): Promise<readonly RunDone[]> {
   if (options.blind === true) requireBlindable(options.playbooks);
   requireReportsFolder(options.reportsDir);
+  using suite = openSuite(io.home);
+  const onNamed = (target: TargetName): void => suite.noteTarget(targetText(target));
+  return await runGroups(
+    { ...io, interrupted: AbortSignal.any([io.interrupted, suite.signal]) },
+    { ...options, target: { ...options.target, onNamed } },
+  );
+}
+
+async function runGroups(io: Io, options: RunManyOptions): Promise<readonly RunDone[]> {
   const done: RunDone[] = [];
   const groups = groupByTarget(options);
   for (const group of groups) {
@@ -251,9 +261,11 @@ async function openForRun(
   print: (text: Text) => void,
 ): Promise<UsedTarget> {
   const named = namedTarget(options.target);
-  if (named !== null)
+  if (named !== null) {
+    options.target.onNamed?.(named);
     for (const { prepareNamed } of featureRunPreparers)
       await prepareNamed(io, named, options, print);
+  }
   const complete = featureRunPreparers.reduce(
     (soFar, { completeSpec }) => completeSpec(soFar, playbooks),
     spec,
@@ -342,9 +354,11 @@ async function runOnce(
   const hidden: Text[] = [];
   const warn = (text: Text): void =>
     options.blind === true ? void hidden.push(text) : progress.line({ kind: "warn", text });
+  const fitted = await fitToTarget(playbook, target, warn, io.interrupted);
+  io.interrupted.throwIfAborted();
   const result = await runPlaybook(
     {
-      playbook: await fitToTarget(playbook, target, warn, io.interrupted),
+      playbook: fitted,
       registry: options.registry,
       target,
       home: io.home,

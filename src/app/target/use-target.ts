@@ -24,6 +24,8 @@ export interface TargetRequest {
   readonly name: string | null;
   readonly configFile?: string;
   readonly context?: string;
+  /** Called as soon as the target's name is known. */
+  readonly onNamed?: (target: TargetName) => void;
 }
 
 /** A target as the user names it. */
@@ -143,7 +145,7 @@ export async function useTarget(
 
 async function createTarget(
   io: Io,
-  { type }: TargetRequest,
+  { type, onNamed }: TargetRequest,
   spec: TargetSpec | null,
   onProgress: (what: Text) => void,
   signal: AbortSignal,
@@ -155,6 +157,9 @@ async function createTarget(
       say`--target ${type ?? ""} needs a name or a context`,
       say`for example: --target ${type ?? ""}:prod (see: firedrill target list), or --target ${type ?? ""} --context prod`,
     );
-  const { name, stays } = await maker.forRun(createTargetHost(io, onProgress), spec, signal);
+  const onCreating = (name: string): void => onNamed?.({ type: spec.type, name });
+  const host = { ...createTargetHost(io, onProgress), onCreating };
+  const { name, stays } = await maker.forRun(host, spec, signal);
+  onNamed?.({ type: spec.type, name });
   return { name: { type: spec.type, name }, isTemporary: !stays };
 }

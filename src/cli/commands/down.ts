@@ -1,4 +1,10 @@
 import type { Io } from "../../app/io.ts";
+import {
+  isSuiteOpen,
+  listOpenSuites,
+  type OpenSuite,
+  stopSuite,
+} from "../../app/run/open-suites.ts";
 import { destroyTarget, ownTargets } from "../../app/target/open-target.ts";
 import { parseNamed } from "../../app/target/use-target.ts";
 import { createError } from "../../core/errors.ts";
@@ -8,6 +14,7 @@ import { oneLine } from "../../report/html/escape.ts";
 import { closeActive, isRunnerAlive, listActive } from "../../runner/state.ts";
 import { targetText, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
+import { holdsWithin } from "../../util/poll.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 
 export const help: CommandHelp = {
@@ -34,9 +41,12 @@ export const help: CommandHelp = {
   exitCodes: [
     [0, "deleted"],
     [2, "no such target"],
-    [5, "a drill is running on it"],
+    [5, "a drill is running on a cluster that was created to stay"],
   ],
 };
+
+/** A runner that hangs must not keep its cluster alive. */
+const UNDO_WAIT_MS = 60_000;
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
@@ -56,24 +66,30 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   for (const target of targets) {
     const where = targetText(target);
-    const runs = listActive(io.home).filter((active) => targetText(active.target) === where);
-    const running = runs.find((active) => isRunnerAlive(io.home, active));
-    if (running !== undefined && !options.on("force")) {
+    const listRuns = () =>
+      listActive(io.home).filter((active) => targetText(active.target) === where);
+    const running = listRuns().find((active) => isRunnerAlive(io.home, active));
+    const mayDelete = options.on("force") || includes(known, where);
+    const suites = listOpenSuites(io.home).filter((suite) => mayDelete && suite.target === where);
+    const endsWithSuite = suites.length > 0 && running?.target.throwAway === true;
+    if (running !== undefined && !endsWithSuite && !options.on("force")) {
       throw createError(
         "LOCKED",
         say`run "${running.run}" is using ${where}`,
         say`stop the run first: firedrill stop ${running.run}`,
       );
     }
-    const { stopped } = await destroyTarget(
-      io,
-      { ...target, force: options.on("force") },
-      io.interrupted,
-    );
+    const ended = await endSuites(io, suites);
+    // A suite deletes the cluster that it created.
+    const isGone =
+      ended.length > 0 && includes(known, where) && !includes(await ownTargets(io), where);
+    const { stopped } = isGone
+      ? { stopped: ended }
+      : await destroyTarget(io, { ...target, force: options.on("force") }, io.interrupted);
     io.stdout.write(
       `${where} is gone (stopped ${stopped.join(", ") || "nothing: it was not running"})\n`,
     );
-    for (const active of runs) {
+    for (const active of listRuns()) {
       // A live runner undoes its own faults.
       if (!isRunnerAlive(io.home, active)) {
         const [{ undoCommands }, { messageText }] = await Promise.all([
@@ -88,6 +104,22 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     }
   }
   return EXIT.passed;
+}
+
+/** Waits for their undo, which would go on trying for minutes without a cluster. Returns their ids. */
+async function endSuites(io: Io, suites: readonly OpenSuite[]): Promise<readonly string[]> {
+  if (suites.length === 0) return [];
+  for (const suite of suites) {
+    stopSuite(io.home, suite, `${io.user} ran firedrill down`);
+    io.stdout.write(`asked ${suite.run} to stop\n`);
+  }
+  const haveEnded = (): boolean => !suites.some((suite) => isSuiteOpen(io.home, suite));
+  await holdsWithin(UNDO_WAIT_MS, haveEnded, io.interrupted);
+  return suites.map(({ run: id }) => id);
+}
+
+function includes(targets: readonly TargetName[], where: string): boolean {
+  return targets.some((target) => targetText(target) === where);
 }
 
 /**

@@ -1,7 +1,8 @@
 import type { Io } from "../../app/io.ts";
+import { isSuiteOpen, listOpenSuites, stopSuite } from "../../app/run/open-suites.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { type ActiveRun, isRunnerAlive, listActive, requestStop } from "../../runner/state.ts";
+import { type Holder, isRunnerAlive, listActive, requestStop } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { waitWhile } from "../../util/poll.ts";
@@ -16,7 +17,7 @@ export const help: CommandHelp = {
     "faults and writes the report.",
   details:
     "You can omit RUN if only one drill is running. Stopping a drill also stops its " +
-    "exercise. From another machine, run `kubectl -n kube-system annotate lease firedrill " +
+    "suite or exercise. From another machine, run `kubectl -n kube-system annotate lease firedrill " +
     "firedrill.dev/stop=REASON`.",
   options: [
     { flag: "all", description: "stop every running drill of this user" },
@@ -41,14 +42,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
   const wanted = options.positionals[0];
-  const running = listActive(io.home).filter((active) => isRunnerAlive(io.home, active));
+  const runs = listActive(io.home).filter((active) => isRunnerAlive(io.home, active));
+  const suites = listOpenSuites(io.home);
+  const running = [...runs, ...suites.filter((suite) => !runs.some(sharesProcess(suite)))];
   const named = running.filter(({ run: id }) => id.endsWith(wanted ?? ""));
   // Stopping a drill of an exercise must not start the next one.
-  const parentExercise = ({ pid, startTime }: ActiveRun): ActiveRun | undefined =>
-    running.find(
-      (other) => other.isExercise === true && other.pid === pid && other.startTime === startTime,
-    );
-  const chosen = [...new Set(named.map((active) => parentExercise(active) ?? active))];
+  const exercises = runs.filter(({ isExercise }) => isExercise === true);
+  const chosen = [...new Set(named.map((each) => exercises.find(sharesProcess(each)) ?? each))];
   if (chosen.length === 0) {
     throw createError(
       "RUN_UNKNOWN",
@@ -65,16 +65,23 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       say`use --all, or name one of these runs: ${chosen.map(({ run: id }) => id).join(", ")}`,
     );
   }
-  for (const active of chosen) {
-    requestStop(io.home, active.run, options.text("reason") ?? `asked by ${io.user}`);
-    io.stdout.write(`asked ${active.run} to stop\n`);
-  }
+  const reason = options.text("reason") ?? `asked by ${io.user}`;
+  const ownRuns = runs.filter((active) => chosen.includes(active));
+  // A run that is about to finish misses the request, and its suite would start the next.
+  const ownSuites = suites.filter((suite) => chosen.some(sharesProcess(suite)));
+  for (const active of ownRuns) requestStop(io.home, active.run, reason);
+  for (const suite of ownSuites) stopSuite(io.home, suite, reason);
+  for (const { run: id } of chosen) io.stdout.write(`asked ${id} to stop\n`);
   if (!options.on("wait")) return EXIT.passed;
   using budget = deadline(say`waiting for the drills to end`, WAIT_BUDGET_MS, io.interrupted);
-  await waitWhile(() => chosen.some((active) => isRunnerAlive(io.home, active)), {
-    everyMs: 100,
-    signal: budget.signal,
-  });
+  const isRunning = (): boolean =>
+    ownRuns.some((active) => isRunnerAlive(io.home, active)) ||
+    ownSuites.some((suite) => isSuiteOpen(io.home, suite));
+  await waitWhile(isRunning, { everyMs: 100, signal: budget.signal });
   io.stdout.write("ended\n");
   return EXIT.passed;
+}
+
+function sharesProcess({ pid, startTime }: Holder): (other: Holder) => boolean {
+  return (other) => other.pid === pid && other.startTime === startTime;
 }

@@ -14,6 +14,8 @@ export interface TargetName {
 
 /** The calling process. */
 export interface TargetHost {
+  /** Gets the name of a run's target that takes long to create, so that `down` can end that. */
+  readonly onCreating?: (name: string) => void;
   /** Firedrill's state directory. */
   readonly home: string;
   readonly cwd: string;

@@ -48,11 +48,12 @@ export const kindMaker: TargetMaker = {
   },
   forRun: async (host, asked, signal) => {
     const spec = kindSpec(asked);
+    const name = spec.name ?? `run-${randomHex(3)}`;
+    host.onCreating?.(name);
     if (spec.name !== null) {
-      await ensureKind(host, { ...spec, name: spec.name }, signal);
-      return { name: spec.name, stays: true };
+      await ensureKind(host, { ...spec, name }, signal);
+      return { name, stays: true };
     }
-    const name = `run-${randomHex(3)}`;
     await makeKind(host, { ...spec, name }, true, signal);
     return { name, stays: false };
   },
