@@ -50,6 +50,12 @@ spec:
   method:
     - name: Drain a worker
       drill: node-drain
-      with: { node: "${{ parameters.node }}", deleteEmptyDirData: true, force: true, timeout: "${{ parameters.drainWithin }}" }
+      with:
+        node: ${{ parameters.node }}
+        workloads: ${{ parameters.workloads }}
+        bystanders: ${{ parameters.bystanders }}
+        deleteEmptyDirData: true
+        force: true
+        timeout: ${{ parameters.drainWithin }}
       minHold: 2s
   after: { recoveredFor: 1s, soak: 0s }

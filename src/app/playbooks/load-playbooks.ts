@@ -184,10 +184,7 @@ export async function fitToTarget(
   // These are meant to be found, so they need no notice.
   const expected: Record<string, string> = {};
   for (const loader of featurePlaybookLoaders)
-    Object.assign(
-      expected,
-      await loader.lookUp?.(playbook.lookups, target, signal).catch(keepDefaults),
-    );
+    Object.assign(expected, await loader.lookUp?.(playbook, target, signal).catch(keepDefaults));
   const values = { ...found, ...expected, ...limits };
   const fitted = Object.keys(values).length === 0 ? null : await playbook.withValues?.(values);
   if (fitted == null) return playbook;

@@ -1,4 +1,3 @@
-import type { Lookup } from "../../core/findable.ts";
 import type { Playbook, Problem, RunbookSpec } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { PlaybookFile } from "../../playbook/parse.ts";
@@ -20,11 +19,7 @@ export interface PlaybookLoader {
     request: ValidateRequest,
   ) => Promise<ValidatedFiles>;
   /** Finds values for parameters on the target. They are expected, so the user gets no notice. */
-  readonly lookUp?: (
-    lookups: readonly Lookup[],
-    target: Target,
-    signal: AbortSignal,
-  ) => Promise<Values>;
+  readonly lookUp?: (playbook: Playbook, target: Target, signal: AbortSignal) => Promise<Values>;
 }
 
 export interface ValidateRequest {

@@ -5,7 +5,7 @@ import { type Message, say } from "../../text/say.ts";
 import { isProbingPod } from "../records/customers.ts";
 import { RUN_LABEL } from "./client.ts";
 import { isNodePod } from "./node-pods.ts";
-import { isMirrorPod, type OwnerReference, type Pod } from "./objects.ts";
+import { isMirrorPod, type OwnerReference, objectName, type Pod } from "./objects.ts";
 import { findController } from "./pod-owner.ts";
 
 /** The drain flags that the user has opted in to. */
@@ -15,7 +15,16 @@ export interface DrainConsent {
   readonly force: boolean;
 }
 
+/** A pod that a drain leaves in place, although kubectl would evict it. */
+export type StayingPod = { readonly pod: string; readonly why: "spared" | "waiting" };
+
+export const STAYING_TEXT: Readonly<Record<StayingPod["why"], Message>> = {
+  spared: say`belongs to a workload that the drill spares`,
+  waiting: say`shares its budget with a pod that can't move on this cluster`,
+};
+
 export interface DrainFilterOptions extends DrainConsent {
+  readonly staying?: readonly StayingPod[] | undefined;
   /**
    * Whether a pod's DaemonSet still exists; assumed true if absent. Orphans are evicted only with
    * `force`.
@@ -41,6 +50,8 @@ export function drainFilter(pod: Pod, options: DrainFilterOptions): DrainVerdict
     return { action: "skip", why: say`is the pod that Firedrill uses to access the node` };
   // A budget that selects its labels could block the eviction forever.
   if (isProbingPod(pod)) return { action: "skip", why: say`is Firedrill's probing pod` };
+  const staying = options.staying?.find((each) => each.pod === objectName(pod));
+  if (staying !== undefined) return { action: "skip", why: STAYING_TEXT[staying.why] };
   const owner = findController(pod.metadata);
   const finished = pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed";
   if (owner?.kind === "DaemonSet" && !finished) {

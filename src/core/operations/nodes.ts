@@ -98,6 +98,11 @@ export const nodeOperations = [
       /** Null uses each pod's own grace period. */
       gracePeriodSeconds: z.number().int().min(0).nullable(),
       timeoutMs: z.number().positive(),
+      /** Absent if empty, so that other drains keep their digest. */
+      staying: z
+        .array(z.object({ pod: z.string(), why: z.enum(["spared", "waiting"]) }))
+        .readonly()
+        .exactOptional(),
     },
     permissions: ({ node: name, disableEviction }) => [
       { verbs: ["get"], on: "nodes", name, purpose: say`drain a node` },

@@ -3,7 +3,12 @@
 import type { ReadContext } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
 import { RUN_LABEL } from "../../core/kube/client.ts";
-import { type DrainConsent, type DrainVerdict, drainFilter } from "../../core/kube/drain-filter.ts";
+import {
+  type DrainConsent,
+  type DrainFilterOptions,
+  type DrainVerdict,
+  drainFilter,
+} from "../../core/kube/drain-filter.ts";
 import { type Node, objectName, type Pod } from "../../core/kube/objects.ts";
 import { isTeamPod } from "../../core/records/reach.ts";
 import {
@@ -45,7 +50,7 @@ type Judge = (pod: Pod) => DrainVerdict;
 export async function chooseNode(
   context: ReadContext,
   wanted: string,
-  consent: DrainConsent,
+  options: DrainFilterOptions,
 ): Promise<{ readonly node: Node; readonly load: Load; readonly stranded: readonly Stranded[] }> {
   const { items: nodes } = await requireKube(context).list<Node>(
     "nodes",
@@ -58,7 +63,7 @@ export async function chooseNode(
     context.signal,
   );
   const daemonSetExists = await loadDaemonSetLookup(context);
-  const judge: Judge = (pod) => drainFilter(pod, { ...consent, daemonSetExists });
+  const judge: Judge = (pod) => drainFilter(pod, { ...options, daemonSetExists });
   const node =
     wanted === "one"
       ? await findBusiestNode(context, nodes, pods, judge)

@@ -1,19 +1,28 @@
 import { z } from "zod";
+import { SELECTION_HELP, selectionField } from "../../core/application/selection.ts";
+import { READ_APPLICATION } from "../../core/application/workloads.ts";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { createError } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
-import { type Node, objectName, type PodDisruptionBudget } from "../../core/kube/objects.ts";
+import { STAYING_TEXT } from "../../core/kube/drain-filter.ts";
+import { type Node } from "../../core/kube/objects.ts";
+import type { Permission } from "../../core/kube/permission.ts";
 import { WEBHOOK_CONFIGURATIONS } from "../../core/kube/webhooks.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { BARRIER_TEXT } from "../../core/target/placement.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";
 import { asFingerprint } from "../shared/as-fingerprint.ts";
-import { LIST_WITHIN_MS, listNodePods, requireKube } from "../shared/kube/kube.ts";
-import { podLosses } from "../shared/kube/pod-losses.ts";
-import { findUnguarded, forecast } from "./budgets.ts";
-import { chooseNode, type Stranded } from "./choose.ts";
-import { type DrainFingerprint, proveDrained } from "./prove.ts";
+import { listNodePods, requireKube } from "../shared/kube/kube.ts";
+import { type Stranded } from "./choose.ts";
+import { prepareDrain } from "./prepare.ts";
+import { type DrainFingerprint, proveDrained, withStayingPods } from "./prove.ts";
+
+const LIST_VOLUMES: Permission = {
+  verbs: ["list"],
+  on: "persistentvolumes",
+  purpose: say`find pods that a local volume binds to their node`,
+  optional: true,
+};
 
 /** Empties a node for maintenance, as kubectl drain does. */
 export const nodeDrain = defineDrill({
@@ -35,6 +44,15 @@ export const nodeDrain = defineDrill({
       .describe(
         "Which node: one (the ready, schedulable node with the most pods to evict, counting those outside the system namespaces first), or a name. A node that was already cordoned stays cordoned.",
       ),
+    workloads: selectionField()
+      .optional()
+      .describe(
+        `Evict only these workloads, the bystanders, Jobs and the cluster's own pods: ${SELECTION_HELP}`,
+      ),
+    bystanders: z
+      .union([z.literal(""), selectionField()])
+      .optional()
+      .describe("With `workloads`: further workloads to evict."),
     ignoreDaemonSets: z
       .boolean()
       .default(true)
@@ -71,7 +89,7 @@ export const nodeDrain = defineDrill({
   effect: "The node is unschedulable, and all pods selected for eviction are gone.",
   undoes:
     "Makes the node schedulable again, unless it was cordoned before. Pods that moved stay where they are.",
-  permissions: ({ node: wanted, disableEviction }) => {
+  permissions: ({ node: wanted, disableEviction, workloads }) => {
     const node = wanted === "one" ? undefined : wanted;
     return [
       { verbs: ["list"], on: "nodes", purpose: say`pick a node` },
@@ -92,41 +110,31 @@ export const nodeDrain = defineDrill({
         purpose: say`notice a webhook that blocks its own pods`,
         optional: true as const,
       })),
+      ...(workloads === undefined ? [] : [...READ_APPLICATION, LIST_VOLUMES]),
       ...opPermissions({ op: "kube.cordon", node }),
       ...opPermissions({ op: "kube.drain", node, disableEviction }),
     ];
   },
   proveAfter: "break",
   proves: "state",
-  prepare: async (context, params) => {
-    const { node, load, stranded } = await chooseNode(context, params.node, params);
-    const cordonedBefore = node.spec?.unschedulable === true;
-    if (cordonedBefore && load.evict.length === 0) {
-      throw createError(
-        "NOTHING_PICKED",
-        say`node "${node.metadata.name}" is cordoned and has no pod to evict`,
-        say`uncordon the node, or choose another node`,
-      );
-    }
-    const budgets = await requireKube(context).list<PodDisruptionBudget>(
-      "poddisruptionbudgets",
-      { deadlineMs: LIST_WITHIN_MS },
-      context.signal,
-    );
-    return {
-      node: node.metadata.name,
-      cordonedBefore,
-      pods: load.evict.map((pod) => ({ pod: objectName(pod), uid: pod.metadata.uid ?? "" })),
-      skipped: load.skip,
-      stranded,
-      unguarded: findUnguarded(load.evict, params.disableEviction ? [] : budgets.items),
-      losses: podLosses(load.evict),
-      budgets: forecast(load.evict, budgets.items, !params.disableEviction),
-      tag: context.tag,
-    };
-  },
+  prepare: async (context, params) => ({
+    ...(await prepareDrain(context, params)),
+    tag: context.tag,
+  }),
   plan: (
-    { node, cordonedBefore, pods, skipped, stranded, unguarded, losses, budgets, tag },
+    {
+      node,
+      cordonedBefore,
+      pods,
+      skipped,
+      stranded,
+      unguarded,
+      losses,
+      budgets,
+      tag,
+      staying = [],
+      bound = [],
+    },
     params,
   ) => {
     const {
@@ -141,7 +149,14 @@ export const nodeDrain = defineDrill({
     return {
       breaks: [
         ...(cordonedBefore ? [] : [{ op: "kube.cordon", node, unschedulable: true, tag } as const]),
-        { op: "kube.drain", node, ...consent, gracePeriodSeconds, timeoutMs },
+        {
+          op: "kube.drain",
+          node,
+          ...consent,
+          gracePeriodSeconds,
+          timeoutMs,
+          ...(staying.length > 0 && { staying }),
+        },
       ],
       recovers: [],
       undo: cordonedBefore ? [] : [{ op: "kube.cordon", node, unschedulable: false, tag }],
@@ -149,7 +164,13 @@ export const nodeDrain = defineDrill({
       membersDown: [],
       nodesDown: [node],
       podsDown: { pods: unguarded },
-      notes: [...budgets.map(({ says }) => says), ...losses, ...stranded.flatMap(describeStranded)],
+      notes: [
+        ...budgets.map(({ says }) => says),
+        ...losses,
+        ...stranded.flatMap(describeStranded),
+        ...bound.map((pod) => `a local volume keeps ${pod} down until the undo`),
+        ...staying.map(({ pod, why }) => `stays: ${pod} ${messageText(STAYING_TEXT[why])}`),
+      ],
       output: { node, pods: pods.map(({ pod }) => pod), skipped, budgets },
     };
   },
@@ -167,13 +188,16 @@ export const nodeDrain = defineDrill({
     asFingerprint<DrainFingerprint>(now).unschedulable && !cordonedBefore
       ? say`${node} is cordoned`
       : null,
-  prove: (before, after, { node }, evidence, { timeout }) =>
-    proveDrained(
-      node,
-      asFingerprint<DrainFingerprint>(before),
-      asFingerprint<DrainFingerprint>(after),
-      evidence.at(-1),
-      timeout,
+  prove: (before, after, { node, staying = [] }, evidence, { timeout }) =>
+    withStayingPods(
+      proveDrained(
+        node,
+        asFingerprint<DrainFingerprint>(before),
+        asFingerprint<DrainFingerprint>(after),
+        evidence.at(-1),
+        timeout,
+      ),
+      staying,
     ),
 });
 

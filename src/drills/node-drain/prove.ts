@@ -1,5 +1,6 @@
 import type { Proof } from "../../core/drill.ts";
-import { recordField } from "../../core/records/recorded.ts";
+import { STAYING_TEXT, type StayingPod } from "../../core/kube/drain-filter.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -63,6 +64,17 @@ export function proveDrained(
         : say`${node} is cordoned; pods removed: ${abbreviateList(was.left, 5)}`,
     ),
   };
+}
+
+/** A report must not suggest that the node was empty. */
+export function withStayingPods(proof: Proof, staying: readonly StayingPod[]): Proof {
+  if (!proof.proved || staying.length === 0) return proof;
+  const pods = abbreviateList(
+    staying.map(({ pod, why }) => say`${pod} ${STAYING_TEXT[why]}`),
+    5,
+  );
+  const because = joinClauses(proof.message ?? proof.because, say`left in place: ${pods}`);
+  return { ...proof, ...recordField("because", because) };
 }
 
 /** "pods: reason" for each reason in the drain's evidence. */

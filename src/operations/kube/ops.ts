@@ -57,6 +57,7 @@ const CALLS: ApiCalls<Exclude<KubeOp["op"], (typeof FEATURE_OPS)[number]>, KubeO
     describe: (op) => {
       const consents = [
         ...(op.ignoreDaemonSets ? ["leaving those of DaemonSets"] : []),
+        ...(op.staying ?? []).map(({ pod }) => `leaving ${pod}`),
         ...(op.deleteEmptyDirData ? ["emptyDir data goes"] : []),
         ...(op.force ? ["also those without a controller"] : []),
         ...(op.gracePeriodSeconds === null ? [] : [`grace period ${op.gracePeriodSeconds} s`]),

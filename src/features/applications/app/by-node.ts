@@ -17,21 +17,35 @@ export async function splitByNode(
   // Elsewhere, one approved plan stands for one run.
   const maySplit = environment === "disposable" && kube !== null && node?.isSet === false;
   if (!maySplit || workloads === undefined || withValues === undefined) return [playbook];
+  const { parseSelection } = await import("../../../core/application/selection.ts");
   const { readNodeGroups } = await import("../core/by-node.ts");
-  const groups = await readNodeGroups(kube, workloads.value, signal).catch((error: unknown) => {
-    // The run meets the same error, and records it.
-    if (error instanceof FiredrillError) return [];
-    throw error;
-  });
+  const { groups, judged } = await readNodeGroups(kube, playbook, signal).catch(
+    (error: unknown) => {
+      // The run meets the same error, and records it.
+      if (error instanceof FiredrillError) return { groups: [], judged: [] };
+      throw error;
+    },
+  );
   if (groups.length < 2) return [playbook];
   // An earlier drain may have moved all pods of another group to this one's node.
-  const bystanders = lookups.find(({ find, isSet }) => find === "application.bystanders" && !isSet);
+  const bystanders = lookups.find(({ find }) => find === "application.bystanders");
+  // The run refuses a misspelt name, so it must get to see it.
+  const unknown = parseSelection(bystanders?.value || "all").listUnmatched(judged);
+  const leftOut = workloads.value
+    .split(",")
+    .map((entry) => entry.trim())
+    .filter((entry) => entry.startsWith("-"));
   return await Promise.all(
     groups.map(async (group) => {
-      const others = groups.flatMap((each) => (each === group ? [] : each.workloads));
+      const others = judged.filter((name) => !group.workloads.includes(name));
+      // "shop/db" would also select "shop/db.statefulset".
+      const namesakes = others.filter(parseSelection(group.workloads.join(",")).includes);
+      const entries = [...group.workloads, ...leftOut, ...namesakes.map((name) => `-${name}`)];
       const own = {
-        [`${playbook.name}.${workloads.parameter}`]: group.workloads.join(","),
-        ...(bystanders && { [`${playbook.name}.${bystanders.parameter}`]: others.join(",") }),
+        [`${playbook.name}.${workloads.parameter}`]: entries.join(","),
+        ...(bystanders && {
+          [`${playbook.name}.${bystanders.parameter}`]: [...others, ...unknown].join(","),
+        }),
       };
       const narrowed = (await withValues(own)) ?? playbook;
       return { ...narrowed, withValues: (values) => withValues({ ...values, ...own }) };

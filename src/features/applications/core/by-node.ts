@@ -1,9 +1,19 @@
 // The loss of a node says nothing about workloads that have no pod on it, so they are drilled in
 // groups that share a worker.
 
-import { type AppWorkload, readApplication } from "../../../core/application/workloads.ts";
+import { clientPorts } from "../../../core/application/ports.ts";
+import { findRole, isSpared, type RoleChoice } from "../../../core/application/roles.ts";
+import {
+  type AppWorkload,
+  listDeployedWorkloads,
+  listServedWorkloads,
+  readApplication,
+} from "../../../core/application/workloads.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
-import type { Node } from "../../../core/kube/objects.ts";
+import type { Node, Pod } from "../../../core/kube/objects.ts";
+import { retryRead } from "../../../core/patient-read.ts";
+import type { Playbook } from "../../../core/playbook.ts";
+import { ownerKind } from "../../../core/records/reach.ts";
 import { compareText } from "../../../util/compare.ts";
 
 export interface NodeGroup {
@@ -12,47 +22,115 @@ export interface NodeGroup {
   readonly workloads: readonly string[];
 }
 
-export async function readNodeGroups(
-  kube: KubeClient,
-  selected: string,
-  signal: AbortSignal,
-): Promise<readonly NodeGroup[]> {
-  const labelSelector = "!node-role.kubernetes.io/control-plane";
-  const [workloads, workers] = await Promise.all([
-    readApplication(kube, selected, signal),
-    kube.list<Node>("nodes", { labelSelector }, signal),
-  ]);
-  return groupByNode(
-    workloads,
-    workers.items.map(({ metadata }) => metadata.name),
-  );
+interface NodeGroups {
+  readonly groups: readonly NodeGroup[];
+  /** All targets and bystanders. */
+  readonly judged: readonly string[];
 }
 
-/** Largest group first. Workloads that run on no worker join it, so that a run reports them. */
+interface Grouping {
+  /** Workloads that the fault would hit, but shouldn't. */
+  readonly spared?: readonly AppWorkload[];
+  /** Whether reaching this workload is worth a further run. */
+  readonly earnsRun?: (workload: AppWorkload) => boolean;
+}
+
+export async function readNodeGroups(
+  kube: KubeClient,
+  { lookups = [], probes, method }: Playbook,
+  signal: AbortSignal,
+): Promise<NodeGroups> {
+  const workloads = lookups.find(({ find }) => find === "application.workloads")?.value ?? "all";
+  const bystanders = lookups.find(({ find }) => find === "application.bystanders")?.value ?? "";
+  const roles: RoleChoice = { workloads, bystanders };
+  const includeWorkers = probes.some(({ params }) => params["others"] === true);
+  const labelSelector = "!node-role.kubernetes.io/control-plane";
+  const [targets, named, deployed, nodes] = await retryRead(
+    () =>
+      Promise.all([
+        readApplication(kube, workloads, signal, { includeWorkers }),
+        // The run checks these names once the cluster is steady.
+        bystanders === "" ? [] : listServedWorkloads(kube, signal),
+        includeWorkers ? listDeployedWorkloads(kube, signal) : [],
+        kube.list<Node>("nodes", { labelSelector }, signal),
+      ]),
+    signal,
+  );
+  const isJudged = (name: string): boolean => !isSpared(findRole(roles, name));
+  // A drain leaves the pods of spared workloads in place.
+  const grouping: Grouping = method.some(
+    (step) => step.kind === "drill" && step.drill === "node-drain",
+  )
+    ? { earnsRun: ({ controller }) => !includeWorkers || controller?.kind !== "daemonsets" }
+    : {
+        spared: deployed.filter(({ name }) => !isJudged(name)),
+        earnsRun: ({ services }) => services.flatMap(clientPorts).length > 0,
+      };
+  const workers = nodes.items.map(({ metadata }) => metadata.name);
+  const names = new Set([...targets, ...named, ...deployed].map(({ name }) => name));
+  return { groups: groupByNode(targets, workers, grouping), judged: [...names].filter(isJudged) };
+}
+
+/**
+ * Nodes that harm the fewest spared workloads come first, and among them the largest group.
+ * Workloads that no run reaches join the first group, so that a run reports them.
+ */
 export function groupByNode(
   workloads: readonly AppWorkload[],
   workers: readonly string[],
+  { spared = [], earnsRun = () => true }: Grouping = {},
 ): readonly NodeGroup[] {
   const groups: NodeGroup[] = [];
   let left = workloads;
   for (;;) {
-    const [busiest] = workers
-      .map((node) => describeLoad(node, left))
-      .toSorted(
-        (a, b) => b.hit.length - a.hit.length || b.pods - a.pods || compareText(a.node, b.node),
-      );
-    if (busiest === undefined || busiest.hit.length === 0) break;
-    groups.push({ node: busiest.node, workloads: busiest.hit.map(({ name }) => name) });
-    left = left.filter((workload) => !busiest.hit.includes(workload));
+    const loads = workers
+      .map((node) => describeLoad(node, left, { spared, earnsRun }))
+      .filter(({ hit }) => hit.length > 0)
+      .toSorted(compareLoads);
+    const best =
+      loads.find(({ earning }) => earning > 0) ?? (groups.length === 0 ? loads[0] : undefined);
+    if (best === undefined) break;
+    groups.push({ node: best.node, workloads: best.hit.map(({ name }) => name) });
+    left = left.filter((workload) => !best.hit.includes(workload));
   }
   const [first, ...others] = groups;
   const firstWorkloads = [...(first?.workloads ?? []), ...left.map(({ name }) => name)];
   return [{ node: first?.node, workloads: firstWorkloads }, ...others];
 }
 
-function describeLoad(node: string, workloads: readonly AppWorkload[]) {
-  const countPods = ({ pods }: AppWorkload): number =>
-    pods.filter(({ spec }) => spec?.nodeName === node).length;
-  const hit = workloads.filter((workload) => countPods(workload) > 0);
-  return { node, hit, pods: hit.reduce((sum, workload) => sum + countPods(workload), 0) };
+type Load = ReturnType<typeof describeLoad>;
+
+function compareLoads(a: Load, b: Load): number {
+  return (
+    a.harmed - b.harmed ||
+    b.earning - a.earning ||
+    b.hit.length - a.hit.length ||
+    b.pods - a.pods ||
+    compareText(a.node, b.node)
+  );
+}
+
+function describeLoad(
+  node: string,
+  workloads: readonly AppWorkload[],
+  { spared, earnsRun }: Required<Grouping>,
+) {
+  const isHere = ({ spec }: Pod): boolean => spec?.nodeName === node;
+  const hit = workloads.filter(({ pods }) => pods.some(isHere));
+  const harmed = spared.filter(
+    ({ pods }) => (pods.length > 0 && pods.every(isHere)) || pods.filter(isHere).some(isStateful),
+  );
+  return {
+    node,
+    hit,
+    earning: hit.filter(earnsRun).length,
+    harmed: harmed.length,
+    pods: hit.flatMap(({ pods }) => pods).filter(isHere).length,
+  };
+}
+
+/** Such a pod may be a primary, which its replicas don't simply replace. */
+function isStateful(pod: Pod): boolean {
+  const hasClaim = pod.spec?.volumes?.some((each) => each.persistentVolumeClaim !== undefined);
+  return ownerKind(pod) === "StatefulSet" || hasClaim === true;
 }

@@ -1,7 +1,7 @@
 // Finds the node that reaches most of an application, and the time that its loss may take.
 
-import type { Lookup } from "../../../core/findable.ts";
 import { retryRead } from "../../../core/patient-read.ts";
+import type { Playbook } from "../../../core/playbook.ts";
 import { NODE_GRACE, settingMs } from "../../../core/target/settings.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { readNodeGroups } from "../core/by-node.ts";
@@ -11,15 +11,15 @@ const TAKE_OVER_S = 20;
 
 /** Values by parameter. If nothing fits, the default stays. */
 export async function lookUpApplication(
-  lookups: readonly Lookup[],
+  playbook: Playbook,
   target: Target,
   signal: AbortSignal,
 ): Promise<Readonly<Record<string, string>>> {
-  const selected = lookups.find(({ find }) => find === "application.workloads")?.value ?? "all";
+  const { lookups = [] } = playbook;
   const found: Record<string, string> = {};
   for (const { parameter, find } of lookups.filter(({ isSet }) => !isSet)) {
     if (find === "application.node" && target.kube !== null) {
-      const [first] = await readNodeGroups(target.kube, selected, signal);
+      const [first] = (await readNodeGroups(target.kube, playbook, signal)).groups;
       if (first?.node !== undefined) found[parameter] = first.node;
     }
     if (find === "rto.node-lost") {

@@ -2,7 +2,7 @@
 // sleeps.
 
 import type { KubeClient } from "../../../core/kube/client.ts";
-import type { DrainConsent } from "../../../core/kube/drain-filter.ts";
+import type { DrainConsent, StayingPod } from "../../../core/kube/drain-filter.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { combineDisposables } from "../../../util/combine-disposables.ts";
@@ -16,6 +16,7 @@ import { buildDrainResult, type DrainResult, type NodeDrained } from "./result.t
 export type { DrainResult } from "./result.ts";
 
 export interface DrainOptions extends DrainConsent {
+  readonly staying?: readonly StayingPod[] | undefined;
   /** Use plain deletes, which bypass budgets. */
   readonly disableEviction: boolean;
   /** Null uses each pod's own. */

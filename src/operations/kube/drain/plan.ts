@@ -3,7 +3,11 @@
 import { retryingCall } from "../../../clients/kube/retry.ts";
 import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
-import { type DrainConsent, drainFilter } from "../../../core/kube/drain-filter.ts";
+import {
+  type DrainConsent,
+  type DrainFilterOptions,
+  drainFilter,
+} from "../../../core/kube/drain-filter.ts";
 import {
   type Node,
   objectName,
@@ -46,7 +50,7 @@ export interface DrainPlan {
 export async function planDrain(
   kube: KubeClient,
   names: readonly string[],
-  consent: DrainConsent & { readonly timeoutMs: number },
+  consent: DrainFilterOptions & { readonly timeoutMs: number },
   signal: AbortSignal,
 ): Promise<DrainPlan> {
   const withRetries = <T>(what: Message, call: (signal: AbortSignal) => Promise<T>): Promise<T> =>
@@ -89,7 +93,7 @@ function planNode(
   node: string,
   exists: boolean,
   pods: readonly Pod[],
-  options: Parameters<typeof drainFilter>[1],
+  options: DrainFilterOptions,
 ): NodePlan {
   const evict: Pod[] = [];
   const skipped: Skipped[] = [];

@@ -1,0 +1,57 @@
+// Finds the pods that the drain of an application leaves in place.
+import { findRole, isSpared, type RoleChoice } from "../../core/application/roles.ts";
+import { findWorkloadName, listDeployedWorkloads } from "../../core/application/workloads.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { StayingPod } from "../../core/kube/drain-filter.ts";
+import {
+  isPodHealthy,
+  objectName,
+  type Pod,
+  type PodDisruptionBudget,
+  selectorMatches,
+} from "../../core/kube/objects.ts";
+import { retryRead } from "../../core/patient-read.ts";
+import { compareText } from "../../util/compare.ts";
+
+/** On all nodes. */
+export async function findSparedPods(
+  kube: KubeClient,
+  roles: RoleChoice,
+  signal: AbortSignal,
+): Promise<readonly (StayingPod & { readonly node: string | undefined })[]> {
+  const [workloads, { items: pods }] = await retryRead(
+    () => Promise.all([listDeployedWorkloads(kube, signal), kube.list<Pod>("pods", {}, signal)]),
+    signal,
+  );
+  const names = new Set(workloads.map(({ name }) => name));
+  return pods
+    .filter((pod) => {
+      const workload = findWorkloadName(pod, names);
+      return workload !== undefined && isSpared(findRole(roles, workload));
+    })
+    .map((pod) => ({ pod: objectName(pod), why: "spared", node: pod.spec?.nodeName }));
+}
+
+/**
+ * Pods that can't move use up their budget until the undo, so its other pods would wait in vain.
+ * A budget that allows nothing to begin with is the application's fault, and still blocks the drain.
+ */
+export function findWaitingPods(
+  pods: readonly Pod[],
+  unmovable: ReadonlySet<string>,
+  budgets: readonly PodDisruptionBudget[],
+): readonly StayingPod[] {
+  return budgets.flatMap(({ metadata, spec, status }) => {
+    const allowed = status?.disruptionsAllowed ?? 0;
+    const guarded = pods
+      .filter((pod) => pod.metadata.namespace === metadata.namespace && isPodHealthy(pod))
+      .filter((pod) => selectorMatches(spec?.selector, pod.metadata.labels))
+      .map(objectName)
+      .toSorted(compareText);
+    const evicted = guarded.filter((pod) => unmovable.has(pod)).slice(0, allowed);
+    if (allowed === 0 || evicted.length < allowed) return [];
+    return guarded
+      .filter((pod) => !evicted.includes(pod))
+      .map((pod): StayingPod => ({ pod, why: "waiting" }));
+  });
+}
