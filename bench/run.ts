@@ -4,7 +4,7 @@
 //
 //   npm run bench                      all groups; takes about two hours on two cores
 //   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
-//                                      rebuild, defaults, observer, exercise, live-page, machines-off, relay, application, predict-small, predict-large,
+//                                      rebuild, defaults, observer, exercise, live-page, machines-off, relay, application, application-growth, predict-small, predict-large,
 //                                      drain-5, drain-1000
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -12,7 +12,7 @@ import { arch, availableParallelism, platform } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { wallNow } from "../src/util/clock.ts";
-import { applicationGroup } from "./application.ts";
+import { applicationGroup, applicationGrowthGroup } from "./application.ts";
 import { type Group, percentile, type Result, range } from "./compare.ts";
 import { databaseGroup } from "./database.ts";
 import { defaultsGroup } from "./defaults.ts";
@@ -50,6 +50,7 @@ const GROUPS: readonly Group[] = [
   machinesOffGroup,
   relayGroup,
   applicationGroup,
+  applicationGrowthGroup,
   predictGroup,
   predictLargeGroup,
   drainFewGroup,
