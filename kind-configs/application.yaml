@@ -22,3 +22,6 @@ kubeadmConfigPatches:
   - |
     kind: KubeletConfiguration
     nodeLeaseDurationSeconds: 16
+    # A node that is back after the undo says so within 2 s instead of 10.
+    nodeStatusUpdateFrequency: 2s
+    nodeStatusReportFrequency: 5m

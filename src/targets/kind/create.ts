@@ -47,6 +47,8 @@ export interface CreateKindOptions {
   readonly relay?: RelayMode;
   /** Set if a deployment follows, which then waits for the nodes. */
   readonly deployment?: { readonly hasApplication: boolean } | undefined;
+  /** Called once the nodes can take images, while kind still sets Kubernetes up. */
+  readonly onNodesUp?: () => void;
   readonly onProgress: (what: Text) => void;
 }
 
@@ -154,7 +156,7 @@ function installCommand({ home, name }: CreateKindOptions): string {
 
 /** `untilReady` makes kind wait for the control plane, which requires a network. */
 async function runKind(
-  { home, name, configFile, image, onProgress }: CreateKindOptions,
+  { home, name, configFile, image, onNodesUp, onProgress }: CreateKindOptions,
   configCopy: string,
   untilReady: boolean,
   signal: AbortSignal,
@@ -164,6 +166,8 @@ async function runKind(
     if (output.length < MAX_LINES) output.push(line);
     const step = /^\s*✓\s*(.*)$/u.exec(line)?.[1];
     if (step !== undefined) onProgress(`kind: ${stripEmoji(step)}`);
+    // That step is the last that may restart containerd.
+    if (step?.startsWith("Writing configuration") === true) onNodesUp?.();
   };
   const args = [
     "create",

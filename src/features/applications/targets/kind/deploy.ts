@@ -22,7 +22,7 @@ import { readDeployed, writeDeployed } from "../../../../targets/kind/deployed.t
 import { type RelayMode, reachKindApi, relayMode } from "../../../../targets/kind/reach.ts";
 import { isOwnCluster, readRecord } from "../../../../targets/kind/record.ts";
 import { say, type Text } from "../../../../text/say.ts";
-import { bestEffort } from "../../../../util/attempt.ts";
+import { orUnknown } from "../../../../util/attempt.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { deploySources } from "../../deploy/deploy.ts";
 import { isSameImage } from "../../deploy/image-name.ts";
@@ -59,6 +59,7 @@ interface Destination {
   readonly relay?: RelayMode;
   /** False if the sources have to bring a network plugin first. */
   readonly hasNetwork: boolean;
+  readonly hasImages?: boolean;
   readonly throwAway?: boolean;
   readonly onProgress: (what: Text) => void;
 }
@@ -75,13 +76,10 @@ export async function createAndDeploy(
   await checkKind({ ...options, programs }, spec.sources.length > 0, signal);
   const kubeVersion = /:v(\d+\.\d+\.\d+)/.exec(image ?? "")?.[1] ?? null;
   const deployment = await prepare(spec, { cwd, kubeVersion, isNewCluster: true }, signal);
-  await createKind(
-    { ...options, deployment: { hasApplication: hasApplication(deployment.sources) } },
-    signal,
-  );
+  const hasImages = await createWithImages(options, deployment, signal);
   try {
     const hasNetwork = !bringsOwnNetwork(options.configFile);
-    await deploy(deployment, { ...options, hasNetwork }, signal);
+    await deploy(deployment, { ...options, hasNetwork, hasImages }, signal);
   } catch (error) {
     if (throwAway) await removeUnfinished(home, name);
     else
@@ -90,6 +88,52 @@ export async function createAndDeploy(
       );
     throw error;
   }
+}
+
+/** Loads the images while kubeadm waits for the control plane. False if they are still to load. */
+async function createWithImages(
+  options: CreateKindOptions,
+  deployment: Deployment,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const failed = new AbortController();
+  let loading: Promise<boolean | null> = Promise.resolve(false);
+  const onNodesUp = (): void => {
+    loading = orUnknown(
+      loadAllImages(deployment, options, AbortSignal.any([signal, failed.signal])),
+    );
+  };
+  try {
+    await createKind(
+      { ...options, onNodesUp, deployment: { hasApplication: hasApplication(deployment.sources) } },
+      signal,
+    );
+  } catch (error) {
+    failed.abort(error);
+    await loading;
+    throw error;
+  }
+  return (await loading) === true;
+}
+
+/** False if only the probe's image failed, which its node can also pull. */
+async function loadAllImages(
+  { sources, images, probeImage }: Deployment,
+  { name, throwAway, onProgress }: Pick<Destination, "name" | "throwAway" | "onProgress">,
+  signal: AbortSignal,
+): Promise<boolean> {
+  if (images.length > 0) onProgress(say`loading ${images.map((each) => each.name).join(", ")}`);
+  const containers = await kindContainers(name, signal);
+  const listNodes = (role: string): readonly string[] =>
+    containers.flatMap((node) => (node.role === role ? node.name : []));
+  // The control plane's taint keeps other pods off it, so it needs none of their images.
+  const users = throwAway === true && !mayTolerateTaints(sources) ? listNodes("worker") : [];
+  const [own, probe] = await Promise.allSettled([
+    loadImages(name, images, users, signal),
+    loadImages(name, probeImage === null ? [] : [probeImage], listNodes("control-plane"), signal),
+  ]);
+  if (own.status === "rejected") throw own.reason;
+  return probe.status === "fulfilled";
 }
 
 /** Only this home's own clusters have a kubeconfig that is known to lead nowhere else. */
@@ -135,10 +179,12 @@ async function prepare(
 }
 
 async function deploy(
-  { sources, images, probeImage, withinMs }: Deployment,
-  { home, name, relay = "auto", hasNetwork, throwAway, onProgress }: Destination,
+  deployment: Deployment,
+  destination: Destination,
   signal: AbortSignal,
 ): Promise<void> {
+  const { sources, images, withinMs } = deployment;
+  const { home, name, relay = "auto", hasNetwork, hasImages, onProgress } = destination;
   const containers = await kindContainers(name, signal);
   const nodes = containers.filter(({ role }) => role !== "load-balancer");
   const controlPlanes = nodes.flatMap((node) => (node.role === "control-plane" ? node.name : []));
@@ -149,17 +195,9 @@ async function deploy(
   const earlier = readDeployed(home, name);
   writeDeployed(home, name, null);
 
-  if (images.length > 0) onProgress(say`loading ${images.map((each) => each.name).join(", ")}`);
-  // The control plane's taint keeps other pods off it, so it needs none of their images.
-  const workers = nodes.flatMap((node) => (node.role === "worker" ? node.name : []));
-  const users = throwAway === true && !mayTolerateTaints(sources) ? workers : [];
-  await Promise.all([
-    loadImages(name, images, users, signal),
-    // If this fails, the node pulls the image.
-    bestEffort(loadImages(name, probeImage === null ? [] : [probeImage], controlPlanes, signal)),
-    // Deleting a namespace for its probing pod would cost every run six seconds.
-    createObject(kube, PROBES, signal),
-  ]);
+  if (hasImages !== true) await loadAllImages(deployment, destination, signal);
+  // Deleting a namespace for its probing pod would cost every run six seconds.
+  await createObject(kube, PROBES, signal);
   // Pods that are placed before all nodes are ready would gather on the first.
   if (hasNetwork) {
     using budget = deadline(
