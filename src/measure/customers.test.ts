@@ -38,7 +38,7 @@ const SKIPPED: Events = [
 ];
 
 const web = (behave: Behaviour): Probe => [WEB, "service", behave];
-const placedOn = (node: string): Events => [
+const placedOn = (node: string, more: { slowPageMs?: number } = {}): Events => [
   [
     2,
     {
@@ -49,6 +49,7 @@ const placedOn = (node: string): Events => [
         request: "TCP web.shop.svc:80",
         connection: "new",
         node,
+        ...more,
       },
     },
   ],
@@ -387,3 +388,16 @@ test.each(["etcd-write", "api-read"])(
     expect(objectives.map(({ subject }) => subject)).toEqual(["probes", undefined]);
   },
 );
+
+test.each([
+  ["is cut after the fault", { code: "reset", afterMs: 5000 }, "missed"],
+  ["fails before the fault", { code: "reset", afterMs: 1000 }, "met"],
+  ["is answered", 8000, "met"],
+] as const)("a slow page's request from before the fault %s", (_name, result, verdict) => {
+  const usual: Behaviour = (ms) => (ms < 12_000 ? 8000 : 11_000);
+  const slow = web((ms) => (ms === 7000 ? result : usual(ms)));
+  const objectives = [goal({ kind: "failed-requests", limit: 0 }, "customers")];
+  const record = run([slow], objectives, placedOn("w1", { slowPageMs: 8000 }));
+  expect(record.objectives.map((each) => each.verdict)).toEqual([verdict]);
+  expect(record.harms ?? []).toHaveLength(verdict === "met" ? 0 : 1);
+});

@@ -48,8 +48,8 @@ export interface Series {
   /** Only in the "any" row: 1 where not every endpoint was probed. */
   readonly resting?: Uint8Array;
   /**
-   * Only in the "any" row: latency of the first endpoint to respond, from its own start, which may
-   * precede the row's.
+   * In the "any" row: latency of the first endpoint to respond, from its own start, which may
+   * precede the row's. A slow page keeps its real latencies here too.
    */
   readonly answeredInMs?: Float64Array;
 }

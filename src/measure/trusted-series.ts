@@ -7,6 +7,7 @@ import { formatDuration } from "../util/duration.ts";
 import type { Collected } from "./fold/collect.ts";
 import type { Evidence, FaultWindow } from "./recovery.ts";
 import type { Series } from "./series.ts";
+import { retimeSlowPage } from "./slow-page.ts";
 import { lostTime, type Timeline } from "./timeline.ts";
 
 /** Rows may stop a sample or two apart. */
@@ -28,9 +29,11 @@ export function trustedSeries(
   const padded = isSampledElsewhere(series.type)
     ? padSeriesStart(series, windows[0]?.faultAtMs ?? series.t0Ms)
     : series;
-  const hit = faultOnNode(placed.find(({ probe }) => probe === series.probe)?.node, windows);
+  const { node, slowPageMs } = placed.find(({ probe }) => probe === series.probe) ?? {};
+  const hit = faultOnNode(node, windows);
+  const trusted = hit === undefined ? padded : discardFrom(padded, hit.faultAtMs - clockErrorMs);
   return {
-    ...(hit === undefined ? padded : discardFrom(padded, hit.faultAtMs - clockErrorMs)),
+    ...(slowPageMs === undefined ? trusted : retimeSlowPage(trusted)),
     ...(clockErrorMs > 0 && { clockErrorMs }),
   };
 }

@@ -87,4 +87,6 @@ export interface ProbeClock {
 export interface ProbeSkipped extends FromMessage {
   readonly probe: string;
   readonly why: string;
+  /** No workload that its limits apply to takes requests, so its objectives are dropped. */
+  readonly isUnneeded?: boolean;
 }

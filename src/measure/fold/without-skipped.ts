@@ -1,4 +1,4 @@
-// Optional objectives whose probes found nothing to ask.
+// Objectives whose probes found nothing to ask, and that are optional or have nothing to judge.
 
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import { declaredProbe, type ProbeSkipped } from "../../core/records/customers.ts";
@@ -13,7 +13,13 @@ export function withoutSkipped(
   const wasSkipped = (id: string): boolean =>
     skipped.some(({ probe }) => probe === id) &&
     !rows.some(({ probe }) => declaredProbe(probe) === id);
+  const isUnneeded = (id: string): boolean =>
+    skipped.some((each) => each.probe === id && each.isUnneeded === true);
   return objectives.flatMap((spec) => {
+    if (spec.probes.some(isUnneeded)) {
+      const needed = spec.probes.filter((id) => !isUnneeded(id));
+      return needed.length === 0 ? [] : { ...spec, probes: needed };
+    }
     if (spec.optional !== true || spec.probes.length === 0) return spec;
     const probes = spec.probes.filter((id) => !wasSkipped(id));
     if (probes.length === 0) return [];

@@ -17,7 +17,7 @@ export const SERVICE_NAME =
 function isAddress(url: string): boolean {
   if (!URL.canParse(url)) return false;
   const { protocol, port } = new URL(url);
-  return protocol === "tcp:" ? port !== "" : /^https?:$/.test(protocol);
+  return /^(tcp|grpcs?|postgres|redis):$/.test(protocol) ? port !== "" : /^https?:$/.test(protocol);
 }
 
 export const serviceParams = z.strictObject({
@@ -33,10 +33,13 @@ export const serviceParams = z.strictObject({
     ),
   url: z
     .string()
-    .refine((url) => url === "" || isAddress(url), "write http://…, https://… or tcp://HOST:PORT")
+    .refine(
+      (url) => url === "" || isAddress(url),
+      "write http://…, https://… or tcp://HOST:PORT; grpc, grpcs, postgres and redis need a port too",
+    )
     .default("")
     .describe(
-      "Instead of service: any address that a pod reaches, as http://…, https://… or tcp://HOST:PORT.",
+      "Instead of service: any address that a pod reaches, as http://…, https://…, grpc(s)://HOST:PORT/SERVICE, postgres://HOST:PORT, redis://HOST:PORT or tcp://HOST:PORT.",
     ),
   namespace: z
     .string()

@@ -1,9 +1,10 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { SAMPLE } from "../../core/probe.ts";
+import type { Request } from "../request/attempt.ts";
 import { buildRequest, describeFailure } from "../request/build.ts";
 import { requestSettings } from "../request/fields.ts";
 import { createLookup } from "../request/lookup.ts";
-import { openSender, type Request, type Sender } from "../request/send.ts";
+import { openSender, type Sender } from "../request/send.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
 /** Sends a request from the runner's machine. */

@@ -10,8 +10,8 @@ import { SAMPLE } from "../../core/probe.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { ProbeSetup } from "../protocol.ts";
+import type { Answer, Request } from "./attempt.ts";
 import { describeRequest, type RequestSettings, type Source } from "./fields.ts";
-import type { Answer, Request } from "./send.ts";
 
 export interface Sources {
   readonly kube: Pick<KubeClient, "get"> | null;

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import type { Permission } from "../../core/kube/permission.ts";
 import { say } from "../../text/say.ts";
+import { GRPC_REFUSALS } from "./grpc-refusals.ts";
 
 const source = z.union(
   [
@@ -116,17 +117,38 @@ export function secretPermissions(
   });
 }
 
+const PROTOCOL_NAMES: Readonly<Record<string, string>> = {
+  "tcp:": "TCP",
+  "postgres:": "PostgreSQL",
+  "redis:": "Redis",
+  "grpc:": "gRPC",
+  "grpcs:": "gRPC",
+};
+
 /**
- * "GET http://web/healthz" or "TCP web:80". Credentials and the query may hold secrets, and are
- * left out.
+ * "GET http://web/healthz", "GET http://api/ (404)" if that status was taken as an answer,
+ * "gRPC cart:7070", "Redis cache:6379" or "TCP web:80". Credentials and the query may hold secrets,
+ * and are left out.
  */
 export function describeRequest({
   url,
   method = "GET",
+  status,
+  anyAnswer,
 }: {
   readonly url: string;
   readonly method?: string | undefined;
+  readonly status?: number | null | undefined;
+  readonly anyAnswer?: boolean | undefined;
 }): string {
   const { protocol, host, pathname } = new URL(url);
-  return protocol === "tcp:" ? `TCP ${host}` : `${method} ${protocol}//${host}${pathname}`;
+  const name = PROTOCOL_NAMES[protocol];
+  if (name === undefined) {
+    const page = `${method} ${protocol}//${host}${pathname}`;
+    return anyAnswer === true && (status ?? 0) >= 400 ? `${page} (${status})` : page;
+  }
+  if (name !== "gRPC") return `${name} ${host}`;
+  const check = `${name} ${host}${pathname.replace(/\/$/, "")}`;
+  const refusal = GRPC_REFUSALS[String(status)];
+  return refusal === undefined ? check : `${check} (${refusal})`;
 }

@@ -12,9 +12,9 @@ import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { requireKubeConnection } from "../probers/kube-sample.ts";
 import type { Feed, FeedSchedule, FeedSink, SampleContext } from "../probers/prober.ts";
+import type { Request } from "../request/attempt.ts";
 import { buildRequest, describeFailure } from "../request/build.ts";
 import { requestSettings } from "../request/fields.ts";
-import type { Request } from "../request/send.ts";
 import { type Dial, openLink } from "./link.ts";
 import { AGENT_PORT, type AgentPod, type Question, type Reply } from "./protocol.ts";
 

@@ -17,6 +17,12 @@ export interface AgentLink extends Disposable {
 
 const REPLY_WITHIN_MS = 5000;
 
+/** A crowd grows until its first request ends, and then waits for its last. */
+function workMs(question: Question): number {
+  if (question.op === "crowd") return 2 * question.deadlineMs;
+  return question.op === "try" ? question.deadlineMs : 0;
+}
+
 export function openLink(dial: Dial, token: string): AgentLink {
   let open: { readonly stream: Duplex; readonly lines: AsyncIterator<string, undefined> } | null =
     null;
@@ -26,7 +32,7 @@ export function openLink(dial: Dial, token: string): AgentLink {
   };
   return {
     ask: async (question, signal) => {
-      const withinMs = REPLY_WITHIN_MS + (question.op === "try" ? question.deadlineMs : 0);
+      const withinMs = REPLY_WITHIN_MS + workMs(question);
       using limit = deadline(say`querying the probing pod`, withinMs, signal);
       try {
         if (open === null) {

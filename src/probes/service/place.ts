@@ -24,6 +24,8 @@ export interface Placing {
   readonly shell: ProbeSetup["shell"];
   readonly runId: string;
   readonly silenceMs: number;
+  /** An RTO binds the probe, and a slow page would blur its time. */
+  readonly timesRecovery: boolean;
 }
 
 export interface Placement {

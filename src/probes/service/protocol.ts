@@ -1,7 +1,7 @@
 // Messages between the runner and the probing pod, one JSON line each. Every question gets one
 // reply.
 import type { Sample } from "../../core/records/event.ts";
-import type { Answer, Request } from "../request/send.ts";
+import type { Answer, Request } from "../request/attempt.ts";
 
 /** On the pod's loopback address, which only port forwarding reaches. */
 export const AGENT_PORT = 14_780;
@@ -9,6 +9,14 @@ export const AGENT_PORT = 14_780;
 export type Question =
   | { readonly op: "clock" }
   | { readonly op: "try"; readonly request: Request; readonly deadlineMs: number }
+  /** Sends up to `count` requests at once, while the usual one still gets its answers. */
+  | {
+      readonly op: "crowd";
+      readonly request: Request;
+      readonly deadlineMs: number;
+      readonly count: number;
+      readonly usual: { readonly request: Request; readonly deadlineMs: number };
+    }
   /** `t0Ms` is on the pod's clock. Idempotent. */
   | {
       readonly op: "start";
@@ -26,6 +34,8 @@ export interface Reply {
   /** The pod's monotonic clock. */
   readonly nowMs: number;
   readonly answer?: Answer;
+  /** The time of a try, or of each success in a crowd. */
+  readonly timesMs?: readonly number[];
   readonly shots?: readonly Sample[];
   /** The `from` of the next read. */
   readonly next?: number;

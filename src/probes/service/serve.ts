@@ -7,8 +7,10 @@ import { SAMPLE } from "../../core/probe.ts";
 import type { Sample } from "../../core/records/event.ts";
 import { monoMs } from "../../util/clock.ts";
 import { runLoop } from "../loop.ts";
-import { type Answer, openSender } from "../request/send.ts";
+import type { Answer, Request } from "../request/attempt.ts";
+import { openSender } from "../request/send.ts";
 import { type Due, openLoop } from "../sampler.ts";
+import { sendCrowd } from "./crowd.ts";
 import type { Question, Reply } from "./protocol.ts";
 
 export interface AgentOptions {
@@ -48,11 +50,13 @@ export function createAgent(options: AgentOptions): Server {
       case "clock":
         return {};
       case "try": {
-        const sender = openSender(question.request, question.deadlineMs, {
-          lookup: options.lookup(question.deadlineMs),
-          nextPort: options.nextPort,
-        });
-        return { answer: await sender.send().finally(sender.close) };
+        const sentMs = monoMs();
+        return { answer: await sendOnce(question, options), timesMs: [monoMs() - sentMs] };
+      }
+      case "crowd": {
+        const slow = (): Promise<Answer> => sendOnce(question, options);
+        const quick = (): Promise<Answer> => sendOnce(question.usual, options);
+        return { timesMs: await sendCrowd(slow, quick, question.count) };
       }
       case "start":
         if (!jobs.has(question.id)) jobs.set(question.id, startJob(question, options));
@@ -75,6 +79,14 @@ export function createAgent(options: AgentOptions): Server {
     socket.on("error", close);
     serve().then(close, close);
   });
+}
+
+function sendOnce(
+  { request, deadlineMs }: { readonly request: Request; readonly deadlineMs: number },
+  { lookup, nextPort }: AgentOptions,
+): Promise<Answer> {
+  const sender = openSender(request, deadlineMs, { lookup: lookup(deadlineMs), nextPort });
+  return sender.send().finally(sender.close);
 }
 
 function startJob(

@@ -1,111 +1,106 @@
-import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { fakeKube } from "../../../test/support/fake-kube.ts";
-import type { Pod } from "../../core/kube/objects.ts";
-import { KubeError } from "../../core/kube/status.ts";
 import { SAMPLE } from "../../core/probe.ts";
-import { say } from "../../text/say.ts";
-import { serviceParams } from "../kinds/service.ts";
-import { buildRequest } from "../request/build.ts";
-import { clusterLookup } from "./cluster-dns.ts";
+import { deferred } from "../../util/deferred.ts";
+import type { Answer, Request } from "../request/attempt.ts";
+import { sendCrowd } from "./crowd.ts";
 import type { AgentLink } from "./link.ts";
-import { createPod } from "./pod.ts";
-import { chooseRequest, servesQuickly, tryRequest } from "./try-destination.ts";
+import type { Destination } from "./requests.ts";
+import { buildCandidates, tryDestination } from "./try-destination.ts";
+import { describeWorkingProbe } from "./working-probe.ts";
 
 const { signal } = new AbortController();
+const probe = {
+  id: "customers",
+  type: "service",
+  everyMs: 50,
+  deadlineMs: 2000,
+  params: { others: true },
+};
+const OK: Answer = { code: SAMPLE.ok, detail: "200" };
+const SILENT: Answer = { code: SAMPLE.deadline, detail: "" };
+const WEB: Destination = { subject: "shop/web", settings: { url: "http://web/" } };
+const BARE = [{ url: "tcp://web:80" }];
 
-test.each([
-  [["200", "200", "200", "200", "200"], 200],
-  [["302", "302", "302", "302", "302"], 302],
-  [["200", "200", "204", "200", "200"], undefined],
-])("after the statuses %j, the probe expects %s", async (statuses, expected) => {
-  const request = await buildRequest(
-    { url: "http://web.test" },
-    { kube: null, shell: undefined },
+/** The server takes `room` slow requests at once, in 8 s each. */
+async function place(
+  destination: Destination,
+  answer: (request: Request, deadlineMs: number) => Answer,
+  { room = 30, timesRecovery = false } = {},
+) {
+  const ask: AgentLink["ask"] = async (question) =>
+    question.op === "try"
+      ? { nowMs: 0, answer: answer(question.request, question.deadlineMs), timesMs: [8000] }
+      : { nowMs: 0, timesMs: Array.from({ length: room }, () => 8000) };
+  const openLink = () => ({ ask, [Symbol.dispose]: () => undefined });
+  const candidates = await buildCandidates(destination, { kube: null, shell: undefined }, signal);
+  const tried = await tryDestination(
+    candidates,
+    { probe, openLink, isMeshed: false, timesRecovery },
     signal,
   );
-  const left = [...statuses];
-  const ask = async () => ({ nowMs: 0, answer: { code: SAMPLE.ok, detail: left.shift() ?? "" } });
-  expect((await tryRequest({ ask }, request, 1000, signal)).status).toBe(expected);
-});
-
-test.each([
-  ["a page that is missing", SAMPLE.status4xx, "404", false, "tcp:"],
-  ["a broken page", SAMPLE.status5xx, "500", false, "http:"],
-  ["another protocol", SAMPLE.other, "HPE_INVALID_CONSTANT", true, "tcp:"],
-  ["silence on a port that only may speak HTTP", SAMPLE.deadline, "", true, "tcp:"],
-])(
-  "after %s (%i, %j), a guess being %s, the probe uses %s",
-  async (_name, code, detail, isGuess, scheme) => {
-    const build = async (url: string) => ({
-      settings: { url },
-      request: await buildRequest({ url }, { kube: null, shell: undefined }, signal),
+  return tried.map((each) => {
+    if ("why" in each) return "failing";
+    const { spec, placed } = describeWorkingProbe({ probe, destinations: [destination] }, each, {
+      node: "a",
+      zone: null,
     });
-    const [page, bare] = [await build("http://web.test:3000"), await build("tcp://web.test:3000")];
-    const ask = async () => ({ nowMs: 0, answer: { code, detail } });
-    const { request } = await chooseRequest({ ask }, { ...page, isGuess }, [bare], 1000, signal);
-    expect(new URL(request.url).protocol).toBe(scheme);
-  },
-);
+    return `${spec.id}: ${placed.request} every ${spec.everyMs}`;
+  });
+}
+
+const USUAL = "customers: GET http://web/ every 50";
 
 test.each([
-  ["200", [10], true],
-  ["200", [900, 10], true],
-  ["200", [10, 900, 10], false],
-  ["302", [10], false],
-])("a front page that answers %s in %j ms is asked: %s", async (detail, timesMs, isAsked) => {
-  const request = await buildRequest(
-    { url: "http://web.test" },
-    { kube: null, shell: undefined },
-    signal,
-  );
-  const left = [...timesMs];
-  const ask: AgentLink["ask"] = async (question) => {
-    const isLate = question.op === "try" && (left.shift() ?? 10) > question.deadlineMs;
-    return { nowMs: 0, answer: { code: isLate ? SAMPLE.deadline : SAMPLE.ok, detail } };
-  };
-  expect(await servesQuickly({ ask }, request, 2000, signal)).toBe(isAsked);
+  [{}, [USUAL, "customers@slow: GET http://web/export every 400"]],
+  [{ room: 6 }, [USUAL, "customers@slow: GET http://web/export every 4000"]],
+  [{ room: 1 }, ["failing"]],
+  [{ timesRecovery: true }, [USUAL]],
+])("a slow page with %j gives %j", async (options, probes) => {
+  const named = { ...WEB, settings: { url: "http://web/export" }, usual: WEB };
+  const answer = ({ url }: Request, deadlineMs: number) =>
+    url.endsWith("export") && deadlineMs < 8000 ? SILENT : OK;
+  expect(await place(named, answer, options)).toEqual(probes);
 });
 
-test("later lookups skip the cluster's other domains, but still ask those that go upstream", async () => {
-  const asked: string[] = [];
-  const resolve = async (name: string): Promise<string[]> =>
-    asked.push(name) && name === "db.example.test" ? ["10.0.0.9"] : [];
-  const conf =
-    "search shop.svc.cluster.local svc.cluster.local cluster.local corp.test\noptions ndots:5\n";
-  const lookup = promisify(
-    clusterLookup(conf, 1000, () => ({ resolve4: resolve, resolve6: resolve })),
-  );
-  expect(await lookup("db.example.test", {})).toBe("10.0.0.9");
-  expect(asked.splice(0)).toHaveLength(5);
-  await lookup("db.example.test", {});
-  expect(asked).toEqual(["db.example.test.corp.test", "db.example.test"]);
+test.each([
+  [[404], "GET http://web/ (404)"],
+  [[404, 403], "TCP web:80"],
+  [[429], "TCP web:80"],
+])("a page that may give any answer, and gives %j, leads to %s", async (statuses, label) => {
+  let sent = 0;
+  const answer = ({ url, status }: Request): Answer => {
+    if (url.startsWith("tcp:")) return { code: SAMPLE.ok, detail: "" };
+    const given = statuses[sent++ % statuses.length];
+    return { code: given === status ? SAMPLE.ok : SAMPLE.status4xx, detail: String(given) };
+  };
+  const settings = { ...WEB.settings, anyAnswer: true };
+  expect(await place({ ...WEB, settings, fallbacks: BARE }, answer)).toEqual([
+    `customers: ${label} every 50`,
+  ]);
 });
 
-test("the probing pod omits runAsUser if the cluster rejects it, as OpenShift does", async () => {
-  const kube = fakeKube();
-  kube.put("serviceaccounts", { metadata: { namespace: "firedrill-probes", name: "default" } });
-  const users: unknown[] = [];
-  const create = async (
-    _resource: string,
-    pod: Pod & { spec: { securityContext: { runAsUser?: number } } },
-  ) => {
-    users.push(pod.spec.securityContext.runAsUser);
-    if (users.length === 1)
-      throw new KubeError("KUBE_FORBIDDEN", say`no`, {
-        code: 403,
-        reason: "Forbidden",
-        message: "runAsUser: Invalid value",
-        retryAfterS: null,
-        causes: [],
-      });
+test("a silent destination is given up after four tries", async () => {
+  const sent: Request[] = [];
+  const answer = (request: Request) => {
+    sent.push(request);
+    return SILENT;
   };
-  const request = {
-    runId: "run",
-    params: serviceParams.parse({}),
-    place: { zone: null, nodes: ["a"] },
-    silenceMs: 1000,
+  expect(await place({ ...WEB, fallbacks: BARE }, answer)).toEqual(["failing"]);
+  expect(sent).toHaveLength(4);
+});
+
+test("a crowd stops growing once the usual page gets no answer", async () => {
+  const full = deferred<Answer>();
+  let sent = 0;
+  const slow = () => {
+    sent += 1;
+    return full.promise;
   };
-  await createPod({ ...kube, create } as never, request, signal);
-  expect(users).toEqual([expect.any(Number), undefined]);
+  const quick = async () => {
+    if (sent < 8) return OK;
+    full.resolve(OK);
+    return SILENT;
+  };
+  expect(await sendCrowd(slow, quick, 30)).toHaveLength(6);
+  expect(sent).toBe(9);
 });

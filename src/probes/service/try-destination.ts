@@ -1,34 +1,29 @@
 // Chooses the request that a destination gets, by trying its candidates from the probing pod.
 
-import { createError } from "../../core/errors.ts";
-import { retryRead } from "../../core/patient-read.ts";
 import { type ProbeSpec, SAMPLE } from "../../core/probe.ts";
 import { type Message, say } from "../../text/say.ts";
-import { sleep } from "../../util/clock.ts";
-import { buildRequest, describeFailure, type Sources } from "../request/build.ts";
+import type { Answer, Request } from "../request/attempt.ts";
+import { buildRequest, type Sources } from "../request/build.ts";
 import { type RequestSettings } from "../request/fields.ts";
-import type { Answer, Request } from "../request/send.ts";
+import { fitSlowPage } from "./fit-slow-page.ts";
 import { type AgentLink } from "./link.ts";
 import type { Destination } from "./requests.ts";
+import {
+  type Candidate,
+  chooseRequest,
+  explainFailure,
+  HTTP_OK,
+  servesQuickly,
+  tryRequest,
+} from "./try-request.ts";
 import type { Chosen } from "./working-probe.ts";
 
-/** Network policies and meshes take some seconds to learn of a new pod. */
-const MAX_TRIES = 12;
-const RETRY_MS = 500;
-/** A single success may have reached the only working pod. */
-const SUCCESSES_IN_A_ROW = 5;
-const HTTP_OK = 200;
-/** A page that needs more of its deadline than this would time out on a healthy day. */
-const MAX_DEADLINE_SHARE = 0.25;
-
-interface Trial {
-  readonly failure: Message | null;
-  /**
-   * The status that all successes returned. It is required from then on, so that a redirect to a
-   * login page fails.
-   */
-  readonly status?: number;
-}
+/** An application's own cluster is small, and soon learns of the probing pod. */
+const MAX_APPLICATION_SILENCES = 4;
+/** After this many, a page that the team named may be slow. */
+const SILENCES_OF_SLOW_PAGE = 2;
+/** PostgreSQL starts a process for each connection, and may log it. */
+const POSTGRES_EVERY_MS = 200;
 
 export interface Failing {
   readonly subject: string;
@@ -40,6 +35,7 @@ interface Candidates {
   readonly first: Candidate;
   readonly others: readonly Candidate[];
   readonly frontPage: Candidate | undefined;
+  readonly usual: Candidates | undefined;
 }
 
 interface Trying {
@@ -47,136 +43,99 @@ interface Trying {
   readonly openLink: () => AgentLink;
   /** The probing pod has a sidecar. */
   readonly isMeshed: boolean;
+  readonly timesRecovery: boolean;
 }
+
+type Tried = (Chosen & { readonly request: Request }) | (Failing & { readonly isSilent: boolean });
 
 export async function buildCandidates(
   destination: Destination,
   sources: Sources,
   signal: AbortSignal,
 ): Promise<Candidates> {
-  const { settings, frontPage, fallbacks = [], isGuess = false } = destination;
+  const { settings, frontPage, fallbacks = [], isGuess = false, usual } = destination;
   const build = async (each: RequestSettings): Promise<Candidate> => ({
     settings: each,
     request: await buildRequest(each, sources, signal),
+    // A port's number or name only suggests a protocol other than HTTP.
+    isGuess: isGuess || !each.url.startsWith("http"),
   });
   return {
     destination,
-    first: { ...(await build(settings)), isGuess },
+    first: await build(settings),
     frontPage: frontPage && (await build(frontPage)),
     others: await Promise.all(fallbacks.map(build)),
+    usual: usual && (await buildCandidates(usual, sources, signal)),
   };
 }
 
+/** A slow page gives two probes: its own, and one for the usual request. */
 export async function tryDestination(
-  { destination, first, others, frontPage }: Candidates,
+  candidates: Candidates,
   trying: Trying,
   signal: AbortSignal,
 ): Promise<readonly (Chosen | Failing)[]> {
-  const { subject } = destination;
-  const { deadlineMs } = trying.probe;
+  const { destination, first } = candidates;
   using link = trying.openLink();
-  const { settings, request } = await chooseRequest(link, first, others, deadlineMs, signal);
-  if (trying.isMeshed && request.url.startsWith("tcp:")) {
+  const patience = trying.probe.params["others"] === true ? MAX_APPLICATION_SILENCES : undefined;
+  const attempt = (each: Candidates, maxSilences = patience): Promise<Tried> =>
+    tryCandidates(link, { ...each, destination }, { ...trying, maxSilences }, signal);
+  if (candidates.usual === undefined) return [await attempt(candidates)];
+  const named = await attempt(candidates, SILENCES_OF_SLOW_PAGE);
+  if (!("why" in named && named.isSilent)) return [named];
+  const usual = await attempt(candidates.usual);
+  if ("why" in usual || trying.timesRecovery || destination.isOnlooker === true) {
+    // The first silence may have been that of a cold server, or of the network.
+    const again = await attempt(candidates, 1);
+    return ["why" in again && again.isSilent && !("why" in usual) ? usual : again];
+  }
+  const request = { ...first.request, connection: "new" } as const;
+  const slow = await fitSlowPage(link, { request, usual: usual.request }, trying.probe, signal);
+  if (slow === null) return [await attempt(candidates)];
+  if ("why" in slow) return [{ subject: destination.subject, why: slow.why }];
+  const settings = { ...first.settings, connection: request.connection, status: slow.status };
+  return [usual, { destination, settings, pace: slow.pace }];
+}
+
+async function tryCandidates(
+  link: AgentLink,
+  { destination, first, others, frontPage }: Candidates,
+  { probe, isMeshed, maxSilences }: Trying & { readonly maxSilences: number | undefined },
+  signal: AbortSignal,
+): Promise<Tried> {
+  const { subject } = destination;
+  const { deadlineMs } = probe;
+  const { settings, request, silence } = await chooseRequest(
+    link,
+    first,
+    others,
+    deadlineMs,
+    signal,
+    maxSilences,
+  );
+  if (isMeshed && request.url.startsWith("tcp:")) {
     const why = say`a TCP check of "${subject}" would always pass, because the probing pod's own sidecar accepts every connection; set "url" to an HTTP endpoint`;
-    return [{ subject, why }];
+    return { subject, why, isSilent: false };
   }
-  const { failure, status } = await tryRequest(link, request, deadlineMs, signal);
-  if (failure !== null) return [{ subject, why: failure }];
+  const fail = (answer: Answer): Tried => ({
+    subject,
+    why: explainFailure(request, answer, deadlineMs),
+    isSilent: answer.code === SAMPLE.deadline,
+  });
+  if (silence !== undefined) return fail(silence);
+  const { failure, status } = await tryRequest(link, request, deadlineMs, signal, maxSilences);
+  if (failure !== null) return fail(failure);
   if (frontPage !== undefined && (await servesQuickly(link, frontPage.request, deadlineMs, signal)))
-    return [{ destination, settings: { ...frontPage.settings, status: HTTP_OK } }];
-  return [{ destination, settings: { ...settings, ...(status !== undefined && { status }) } }];
-}
-
-interface Candidate {
-  readonly settings: RequestSettings;
-  readonly request: Request;
-  readonly isGuess?: boolean;
-}
-
-/** No answer at all is no reason to ask for another page, so `tryRequest` has to report it. */
-const UNANSWERED: ReadonlySet<number> = new Set([SAMPLE.refused, SAMPLE.deadline, SAMPLE.dns]);
-
-/** A server that speaks another protocol may wait for more, and never answer. */
-const MAX_SILENT_GUESSES = 2;
-
-/**
- * The first request that the Service doesn't reject, or else the last. A server error is a broken
- * application, which a health page must not hide.
- */
-export async function chooseRequest(
-  link: Pick<AgentLink, "ask">,
-  first: Candidate,
-  [next, ...others]: readonly Candidate[],
-  deadlineMs: number,
-  signal: AbortSignal,
-): Promise<Candidate> {
-  if (next === undefined) return first;
-  for (let tries = 0; tries < MAX_TRIES; tries++) {
-    const { answer } = await retryRead(
-      () => link.ask({ op: "try", request: first.request, deadlineMs }, signal),
-      signal,
-    );
-    if (answer === undefined || answer.code === SAMPLE.ok) break;
-    if (/^5\d\d$/.test(answer.detail)) break;
-    const isWrongGuess =
-      first.isGuess === true && answer.code === SAMPLE.deadline && tries + 1 >= MAX_SILENT_GUESSES;
-    if (isWrongGuess || !UNANSWERED.has(answer.code))
-      return chooseRequest(link, next, others, deadlineMs, signal);
-    await sleep(RETRY_MS, signal);
-  }
-  return first;
-}
-
-export async function tryRequest(
-  link: Pick<AgentLink, "ask">,
-  request: Request,
-  deadlineMs: number,
-  signal: AbortSignal,
-): Promise<Trial> {
-  let successes: readonly string[] = [];
-  for (let failures = 0; successes.length < SUCCESSES_IN_A_ROW; ) {
-    const { answer } = await retryRead(
-      () => link.ask({ op: "try", request, deadlineMs }, signal),
-      signal,
-    );
-    if (answer === undefined)
-      throw createError("CANARY_REFUSED", say`the connection to the pod ended early`);
-    successes = answer.code === SAMPLE.ok ? [...successes, answer.detail] : [];
-    if (successes.length > 0) continue;
-    if (++failures === MAX_TRIES) return { failure: explainFailure(request, answer, deadlineMs) };
-    await sleep(RETRY_MS, signal);
-  }
-  const [status = "", ...others] = new Set(successes);
-  return status === "" || others.length > 0
-    ? { failure: null }
-    : { failure: null, status: Number(status) };
-}
-
-/** A redirect doesn't count, because it says less than a readiness page. */
-export async function servesQuickly(
-  link: Pick<AgentLink, "ask">,
-  request: Request,
-  probeDeadlineMs: number,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const deadlineMs = probeDeadlineMs * MAX_DEADLINE_SHARE;
-  for (let tries = 0; tries <= SUCCESSES_IN_A_ROW; tries++) {
-    const { answer } = await retryRead(
-      () => link.ask({ op: "try", request, deadlineMs }, signal),
-      signal,
-    );
-    const isWarmingUp = tries === 0 && answer?.code === SAMPLE.deadline;
-    if (!isWarmingUp && (answer?.code !== SAMPLE.ok || answer.detail !== String(HTTP_OK)))
-      return false;
-  }
-  return true;
-}
-
-function explainFailure(request: Request, answer: Answer, deadlineMs: number): Message {
-  const why = describeFailure(request, answer, deadlineMs);
-  if (answer.code === SAMPLE.deadline)
-    return say`${why}; if a network policy blocks the probe, give the probe the same labels and namespace as an allowed client`;
-  if (answer.code === SAMPLE.reset)
-    return say`${why}; if a service mesh requires mTLS, give the probe the labels that enable sidecar injection`;
-  return say`${why}; fix the probe's settings or the endpoint it checks`;
+    return {
+      destination,
+      request: frontPage.request,
+      settings: { ...frontPage.settings, status: HTTP_OK },
+    };
+  const isCostly = request.url.startsWith("postgres:") && probe.params["url"] !== request.url;
+  return {
+    destination,
+    request,
+    settings: { ...settings, ...(status !== undefined && { status }) },
+    ...(isCostly && { pace: { everyMs: Math.max(probe.everyMs, POSTGRES_EVERY_MS) } }),
+  };
 }

@@ -13,6 +13,12 @@ export interface WorkingProbe {
 export interface Chosen {
   readonly destination: Destination;
   readonly settings: RequestSettings;
+  /** Replaces the probe's own, for a costly or slow request. */
+  readonly pace?: {
+    readonly everyMs: number;
+    readonly deadlineMs?: number;
+    readonly slowPageMs?: number;
+  };
 }
 
 export function describeWorkingProbe(
@@ -20,27 +26,31 @@ export function describeWorkingProbe(
     probe,
     destinations,
   }: { readonly probe: ProbeSpec; readonly destinations: readonly Destination[] },
-  { destination, settings }: Chosen,
+  { destination, settings, pace }: Chosen,
   { node, zone }: { readonly node: string; readonly zone: string | null },
 ): WorkingProbe {
   const { subject, workloads, route, isOnlooker = false } = destination;
+  const { slowPageMs, ...timing } = { ...pace };
+  const slow = slowPageMs === undefined ? null : { slowPageMs };
   const id = [
     // Objectives bind probes by the part before the first "@".
     isOnlooker ? `${probe.id}-others` : probe.id,
     ...(destinations.length > 1 || isOnlooker ? [subject] : []),
     ...(zone === null ? [] : [zone]),
+    ...(slow === null ? [] : ["slow"]),
   ].join("@");
   return {
-    spec: { ...probe, id, params: settings },
+    spec: { ...probe, ...timing, id, params: { ...settings, ...slow } },
     placed: {
       probe: id,
       subject,
       request: describeRequest(settings),
-      connection: settings.connection ?? "new",
+      connection: /^(http|grpc)/i.test(settings.url) ? (settings.connection ?? "new") : "new",
       node,
       ...(workloads && { workloads }),
       ...(route && { route }),
       ...(isOnlooker && { isOnlooker }),
+      ...slow,
     },
   };
 }

@@ -221,10 +221,13 @@ const EVENT_LINES: { readonly [T in RemainingEvent]: Describe<T> | null } = {
     kind: "detail",
     text: say`${declaredProbe(data.probe)}: ${data.request} from a pod on ${data.node}`,
   }),
-  "probe.skipped": ({ data }) => ({
-    kind: "warn",
-    text: say`no request is sent to your application: ${recordedText(data.why, data.message)}`,
-  }),
+  "probe.skipped": ({ data }) =>
+    data.isUnneeded === true
+      ? { kind: "detail", text: recordedText(data.why, data.message) }
+      : {
+          kind: "warn",
+          text: say`no request is sent to your application: ${recordedText(data.why, data.message)}`,
+        },
   remark: ({ data }) => ({
     kind: "phase",
     text: oneLine(

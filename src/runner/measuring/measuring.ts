@@ -240,7 +240,8 @@ async function stopProbes(
   journal: Journal,
   giveUp: AbortSignal | undefined,
 ): Promise<void> {
-  using budget = deadline(say`stopping the probes`, 60_000, giveUp);
+  const lastAnswerMs = Math.max(0, ...run.rows.map(({ deadlineMs }) => deadlineMs));
+  using budget = deadline(say`stopping the probes`, 60_000 + lastAnswerMs, giveUp);
   const atMs = journal.nowMs();
   await run.stop(budget.signal).catch((error: unknown) =>
     appendIfPossible(journal, {

@@ -4,6 +4,7 @@
 import { createError, errorAndCure, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { KubeError } from "../../core/kube/status.ts";
+import { isServiceRto } from "../../core/objective.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
@@ -25,6 +26,8 @@ import {
   refuseTraffic,
   STARTS_WITHIN_MS,
 } from "../../probes/service/pod.ts";
+import type { Destination } from "../../probes/service/requests.ts";
+import type { WorkingProbe } from "../../probes/service/working-probe.ts";
 import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
@@ -110,22 +113,34 @@ export async function placeServiceProbes(
     const image = probeImage(serviceParams.parse(probe.params));
     const waiting = say`waiting up to ${formatDuration(STARTS_WITHIN_MS)} for each probing pod of probe "${probe.id}" to start and answer (image ${image})`;
     journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", waiting) } });
+    const timesRecovery = playbook.objectives.some(
+      (each) => isServiceRto(each) && (each.probes.length === 0 || each.probes.includes(probe.id)),
+    );
     const { working, failing } = await (context.adapters?.placeProbe ?? placeProbe)(
-      { probe, destinations: asked, places, kube, connection, shell, runId, silenceMs },
+      {
+        probe,
+        destinations: asked,
+        places,
+        kube,
+        connection,
+        shell,
+        runId,
+        silenceMs,
+        timesRecovery,
+      },
       signal,
     );
-    const reasons = failing.map(({ why }) => why);
     // A workload that can't be asked makes the run inconclusive, but the others are still judged.
     const mustAllWork = watched === undefined && !isOptionalProbe(probe, registry);
-    const isNeeded = asked.some(
-      ({ route, isOnlooker }) => route === undefined && isOnlooker !== true,
-    );
-    if ((working.length === 0 && isNeeded) || (failing.length > 0 && mustAllWork))
-      throw createError(
-        "GUARD_REFUSED",
-        say`requests already fail before any fault is injected: ${joinTexts(reasons.slice(0, 3), ";")}`,
-      );
-    for (const why of reasons)
+    refuseFailing(asked, { working, failing }, mustAllWork);
+    if (!working.some(isLimited)) {
+      const why = say`no selected workload can be sent requests, so the limits of probe "${probe.id}" don't apply`;
+      journal.append({
+        type: "probe.skipped",
+        data: { probe: probe.id, isUnneeded: true, ...recordField("why", why) },
+      });
+    }
+    for (const { why } of failing)
       note(
         say`probe "${probe.id}" skips a Service that is already failing before the drill: ${why}`,
       );
@@ -162,7 +177,39 @@ export async function placeServiceProbes(
       }
     }
   }
-  const objectives = playbook.objectives.flatMap((objective) => {
+  return playbook.probes.some(({ type }) => type === SERVICE_PROBE)
+    ? { ...playbook, probes, objectives: rebindObjectives(playbook, probes) }
+    : playbook;
+}
+
+function isLimited({ placed }: WorkingProbe): boolean {
+  return placed.isOnlooker !== true;
+}
+
+/** Routes and onlookers are extras, so their failures refuse no run. */
+function refuseFailing(
+  asked: readonly Destination[],
+  { working, failing }: Placement,
+  mustAllWork: boolean,
+): void {
+  const needed = asked.filter(
+    ({ route, isOnlooker }) => route === undefined && isOnlooker !== true,
+  );
+  const reasons = failing
+    .filter(({ subject }) => needed.some((each) => each.subject === subject))
+    .map(({ why }) => why);
+  if (reasons.length > 0 && (mustAllWork || !working.some(isLimited)))
+    throw createError(
+      "GUARD_REFUSED",
+      say`requests already fail before any fault is injected: ${joinTexts(reasons.slice(0, 3), ";")}`,
+    );
+}
+
+function rebindObjectives(
+  playbook: Playbook,
+  probes: readonly ProbeSpec[],
+): Playbook["objectives"] {
+  return playbook.objectives.flatMap((objective) => {
     const named = probes
       .map(({ id }) => id)
       .filter((id) => objective.probes.includes(declaredProbe(id)));
@@ -173,9 +220,6 @@ export async function placeServiceProbes(
       ? []
       : [{ ...objective, probes: [...named, ...others] }];
   });
-  return playbook.probes.some(({ type }) => type === SERVICE_PROBE)
-    ? { ...playbook, probes, objectives }
-    : playbook;
 }
 
 /** Asks again after a lost connection, which says nothing about the cluster's Services. */

@@ -61,6 +61,9 @@ export async function requireWorkingProbes(
   });
   for (const data of findings) journal.append({ type: "guard.checked", data });
   refuse(findings);
+  // A slow page has its requests in flight by now. The usual request beside it shows the recovery.
+  for (const { id, params } of playbook.probes)
+    if (params["slowPageMs"] !== undefined) live.drop(id);
   for (const { id } of playbook.lifelines.filter(isDown)) {
     const why = failures.get(id);
     if (why !== undefined)

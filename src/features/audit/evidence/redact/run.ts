@@ -79,9 +79,9 @@ function listTargetNames({ target, invocation }: RunStarted): readonly string[] 
   return [target.name, ...contexts.map(([, name]) => name)];
 }
 
-/** The host in "GET https://web:8443/healthz" or "TCP web:80". */
+/** The host in "GET https://web:8443/healthz", "gRPC cart:7070 (UNIMPLEMENTED)" or "TCP web:80". */
 function requestHost(request: string): string {
-  return /^\S+ (?:\w+:\/\/)?([^/]+)/.exec(request)?.[1] ?? "";
+  return /^\S+ (?:\w+:\/\/)?([^/ ]+)/.exec(request)?.[1] ?? "";
 }
 
 /**
