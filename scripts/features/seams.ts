@@ -17,6 +17,7 @@ export const SEAMS: Readonly<Record<string, readonly [type: string, file: string
   assertions: ["Assertion", "core/assertion.ts"],
   probes: ["ProbeKind", "core/probe.ts"],
   probers: ["ProberKind", "probes/probers/prober.ts"],
+  "request-finders": ["RequestFinder", "probes/service/application.ts"],
 
   // The runner.
   "runbook-runners": ["RunbookRunner", "runner/steps/runbook-runner.ts"],

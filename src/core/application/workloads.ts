@@ -23,6 +23,7 @@ import {
   WORKLOAD_KINDS,
 } from "../kube/workload-status.ts";
 import { isOwnPod, ownerKind } from "../records/reach.ts";
+import { isForClients, isForStandbys } from "./client-services.ts";
 import { choosePort, clientPorts, findContainer } from "./ports.ts";
 import { type NamesakeKind, parseSelection } from "./selection.ts";
 
@@ -204,6 +205,7 @@ function refuseEmptyServices(services: readonly Service[], pods: readonly Pod[])
   const empty = services
     .filter((service) => hasSelector(service) && !isHeadless(service))
     .filter((service) => clientPorts(service).length > 0)
+    .filter((service) => isForClients(service, services) && !isForStandbys(service))
     .filter(
       (service) =>
         !byNamespace.get(service.metadata.namespace)?.some((pod) => selects(service, pod)),
@@ -242,7 +244,8 @@ export interface ServingContainer {
 
 /** The container behind the port that the `service` probe asks. */
 export function findServingContainer({ pods: [pod], services }: AppWorkload): ServingContainer {
-  const ports = services
+  const forClients = services.filter((service) => isForClients(service, services, pod));
+  const ports = (forClients.length > 0 ? forClients : services)
     .toSorted((a, b) => Number(isHeadless(a)) - Number(isHeadless(b)))
     .flatMap(clientPorts);
   const port = choosePort(ports, pod);

@@ -29,7 +29,13 @@ export const KUBE_RESOURCES = {
   "cronjobs.batch": custom("batch", "v1", "CronJob"),
   "datadownloads.velero.io": custom("velero.io", "v2alpha1", "DataDownload"),
   "downloadrequests.velero.io": custom("velero.io", "v1", "DownloadRequest"),
+  "gatewayclasses.gateway.networking.k8s.io": {
+    ...custom("gateway.networking.k8s.io", "v1", "GatewayClass"),
+    namespaced: false,
+  },
+  "gateways.gateway.networking.k8s.io": custom("gateway.networking.k8s.io", "v1", "Gateway"),
   "helmreleases.helm.toolkit.fluxcd.io": custom("helm.toolkit.fluxcd.io", "v2", "HelmRelease"),
+  "httproutes.gateway.networking.k8s.io": custom("gateway.networking.k8s.io", "v1", "HTTPRoute"),
   "kustomizations.kustomize.toolkit.fluxcd.io": custom(
     "kustomize.toolkit.fluxcd.io",
     "v1",
@@ -73,6 +79,8 @@ export const KUBE_RESOURCES = {
     kind: "FlowSchema",
     namespaced: false,
   },
+  ingressclasses: { ...custom("networking.k8s.io", "v1", "IngressClass"), namespaced: false },
+  ingresses: custom("networking.k8s.io", "v1", "Ingress"),
   jobs: { group: "batch", version: "v1", kind: "Job", namespaced: true },
   leases: { group: "coordination.k8s.io", version: "v1", kind: "Lease", namespaced: true },
   mutatingwebhookconfigurations: {
@@ -210,12 +218,20 @@ export interface HttpCheck {
   readonly httpHeaders?: readonly { readonly name: string; readonly value: string }[];
 }
 
+interface ContainerProbe {
+  readonly httpGet?: HttpCheck;
+  readonly grpc?: { readonly port: number; readonly service?: string };
+  readonly exec?: { readonly command?: readonly string[] };
+}
+
 export interface Container {
   readonly name?: string;
   readonly image?: string;
-  readonly readinessProbe?: { readonly httpGet?: HttpCheck };
-  readonly livenessProbe?: { readonly httpGet?: HttpCheck };
-  readonly startupProbe?: { readonly httpGet?: HttpCheck };
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+  readonly readinessProbe?: ContainerProbe;
+  readonly livenessProbe?: ContainerProbe;
+  readonly startupProbe?: ContainerProbe;
   readonly lifecycle?: { readonly preStop?: { readonly sleep?: { readonly seconds?: number } } };
   readonly ports?: readonly {
     readonly name?: string;

@@ -143,6 +143,23 @@ const READ_SETTINGS: readonly Permission[] = [
     purpose: say`find what sets the number of replicas`,
   },
 ];
+const READ_ROUTES: readonly Permission[] = (
+  [
+    "ingresses",
+    "ingressclasses",
+    "httproutes.gateway.networking.k8s.io",
+    "gateways.gateway.networking.k8s.io",
+    "gatewayclasses.gateway.networking.k8s.io",
+    "endpointslices",
+    "validatingwebhookconfigurations",
+    "mutatingwebhookconfigurations",
+  ] as const
+).map((on) => ({
+  verbs: ["list"],
+  on,
+  purpose: say`find the routes and Services that users take`,
+  optional: true,
+}));
 const here = { namespace: PROBES_NAMESPACE } as const;
 
 /** The application as seen from a client pod. */
@@ -171,6 +188,7 @@ export const service: ProbeKind = defineProbe({
     return [
       ...(params.url === "" ? find : []),
       ...(params.workloads === undefined ? [] : [...READ_APPLICATION, ...READ_SETTINGS]),
+      ...(params.others === true ? READ_ROUTES : []),
       ...secretPermissions(raw),
       ...(params.labels === undefined
         ? []

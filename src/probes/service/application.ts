@@ -1,13 +1,12 @@
 // Chooses a request for each Service of an application, so that every workload is judged.
 import { choosePort, clientPorts, findScheme } from "../../core/application/ports.ts";
-import { findRole, isSpared, type Role } from "../../core/application/roles.ts";
+import type { Role } from "../../core/application/roles.ts";
 import { matchesEntry } from "../../core/application/selection.ts";
 import { type Autoscaler, readTraits } from "../../core/application/traits.ts";
 import type { WorkloadTraits } from "../../core/application/workload-traits.ts";
 import {
   type AppWorkload,
   isHeadless,
-  listDeployedWorkloads,
   listServedWorkloads,
   readApplication,
   routesTo,
@@ -27,7 +26,7 @@ import type { RequestSettings } from "../request/fields.ts";
 import { type Destination, findObjection, harmlessRequest, listPageRequests } from "./requests.ts";
 
 /** One pod sends all requests, and more would make it late on a small machine. */
-const MAX_SERVICES = 20;
+export const MAX_SERVICES = 20;
 
 export interface WatchedWorkload {
   readonly traits: WorkloadTraits;
@@ -38,50 +37,41 @@ export interface WatchedWorkload {
   readonly isBystander: boolean;
   /** This and the following are set only for a probe with `others`. */
   readonly role?: Role;
-  readonly isWorker?: boolean;
+  /** Routes and further ports. The workload is judged without those that fail beforehand. */
+  readonly optionalSubjects?: readonly string[];
+  /** Routes that suffice without the Service, as when a network policy admits only the controller. */
+  readonly standIns?: readonly string[];
+  readonly untested?: readonly { readonly subject: string; readonly why: Message }[];
 }
+
+export interface ApplicationRequests {
+  readonly asked: readonly Destination[];
+  readonly watched: readonly WatchedWorkload[];
+}
+
+/** A feature's choice of requests for a probe with `others`. */
+export type RequestFinder = typeof findApplicationRequests;
 
 export async function findApplicationRequests(
   kube: Pick<KubeClient, "list">,
   selected: string,
   params: ServiceParams,
   signal: AbortSignal,
-): Promise<{
-  readonly asked: readonly Destination[];
-  readonly watched: readonly WatchedWorkload[];
-}> {
+): Promise<ApplicationRequests> {
   const { bystanders = "" } = params;
-  const includeWorkers = params.others === true;
-  const roleOf = ({ name }: AppWorkload): Role =>
-    findRole({ workloads: selected, bystanders }, name);
-  const [targets, others, deployed, budgets, autoscalers] = await Promise.all([
-    readApplication(kube, selected, signal, { includeWorkers }),
-    bystanders === "" ? [] : readApplication(kube, bystanders, signal, { includeWorkers }),
-    includeWorkers ? listDeployedWorkloads(kube, signal) : [],
+  const [targets, others, budgets, autoscalers] = await Promise.all([
+    readApplication(kube, selected, signal),
+    bystanders === "" ? [] : readApplication(kube, bystanders, signal),
     kube.list<PodDisruptionBudget>("poddisruptionbudgets", {}, signal),
     kube.list<Autoscaler>("horizontalpodautoscalers", {}, signal),
   ]);
   const workloads = [
     ...targets,
     ...others.filter((other) => !targets.some(({ name }) => name === other.name)),
-    ...deployed.filter((each) => isSpared(roleOf(each))),
   ];
-  const services = [
-    ...new Set(
-      workloads
-        .filter((each) => roleOf(each) !== "left-out")
-        .flatMap((workload) => workload.services),
-    ),
-  ];
+  const services = [...new Set(workloads.flatMap((workload) => workload.services))];
   const paths = parsePaths(params.paths ?? "");
-  if (paths.length > 0) {
-    // A run may drill only some of the workloads that have a path.
-    const all = await listServedWorkloads(kube, signal);
-    refuseUnknownNames(
-      paths,
-      all.flatMap(({ name, services: own }) => [name, ...own.map(objectName)]),
-    );
-  }
+  await refuseUnknownPaths(kube, params, signal);
   const chosen = new Map(
     services.map((service) => {
       const pods = workloads.flatMap((each) => each.pods).filter((pod) => routesTo(service, pod));
@@ -89,37 +79,37 @@ export async function findApplicationRequests(
       return [service, chooseRequest(service, pods, { ...params, ...(path && { path }) })] as const;
     }),
   );
-  const asked = [...chosen.values()]
-    .filter((choice) => "subject" in choice)
-    .map((each) => ({
-      ...each,
-      isOnlooker: workloads
-        .filter((one) => one.services.map(objectName).includes(each.subject))
-        .every((one) => isSpared(roleOf(one))),
-    }));
-  if (asked.length > MAX_SERVICES)
-    throw createError(
-      "GUARD_REFUSED",
-      say`the workloads have ${asked.length} Services, but one run asks at most ${MAX_SERVICES}`,
-      say`drill them in parts, for example with --set workloads=NAMESPACE/*`,
-    );
+  const asked = [...chosen.values()].filter((choice) => "subject" in choice);
+  refuseTooMany(asked.length);
   const watched = workloads.map((workload) => ({
     traits: readTraits(workload, budgets.items, autoscalers.items),
     subjects: workload.services.map(objectName),
-    isBystander: roleOf(workload) === "bystander",
-    ...(includeWorkers && { role: roleOf(workload), isWorker: workload.services.length === 0 }),
+    isBystander: !targets.includes(workload),
     objection:
       workload.services.flatMap((each) => chosen.get(each) ?? []).find((each) => "say" in each) ??
       null,
   }));
   if (asked.length > 0) return { asked, watched };
-  throw createError(
+  throw nothingToAsk(watched);
+}
+
+export function nothingToAsk(watched: readonly WatchedWorkload[]): FiredrillError {
+  return createError(
     "NOTHING_PICKED",
-    say`no Service of ${abbreviateList(workloads.map(({ name }) => name))} can be asked: ${watched[0]?.objection ?? ""}`,
+    say`no Service of ${abbreviateList(watched.map(({ traits }) => traits.name))} can be asked: ${watched[0]?.objection ?? ""}`,
   );
 }
 
-function parsePaths(text: string): readonly (readonly [name: string, path: string])[] {
+export function refuseTooMany(services: number): void {
+  if (services <= MAX_SERVICES) return;
+  throw createError(
+    "GUARD_REFUSED",
+    say`the workloads have ${services} Services, but one run asks at most ${MAX_SERVICES}`,
+    say`drill them in parts, for example with --set workloads=NAMESPACE/*`,
+  );
+}
+
+export function parsePaths(text: string): readonly (readonly [name: string, path: string])[] {
   return (text === "" ? [] : text.split(/,\s*(?=[\w./*-]+=\/)/)).map((pair) => {
     const at = pair.indexOf("=");
     return [pair.slice(0, at).trim(), pair.slice(at + 1).trim()];
@@ -127,7 +117,16 @@ function parsePaths(text: string): readonly (readonly [name: string, path: strin
 }
 
 /** A misspelt name would leave the front page in place of the page that matters. */
-function refuseUnknownNames(paths: ReturnType<typeof parsePaths>, names: readonly string[]): void {
+export async function refuseUnknownPaths(
+  kube: Pick<KubeClient, "list">,
+  params: ServiceParams,
+  signal: AbortSignal,
+): Promise<void> {
+  const paths = parsePaths(params.paths ?? "");
+  if (paths.length === 0) return;
+  // A run may drill only some of the workloads that have a path.
+  const all = await listServedWorkloads(kube, signal);
+  const names = all.flatMap(({ name, services }) => [name, ...services.map(objectName)]);
   const unknown = paths.find(([entry]) => !names.some((name) => matchesEntry(entry, name)));
   if (unknown === undefined) return;
   throw createError(
@@ -149,7 +148,7 @@ function findPath(
 }
 
 /** Returns the reason if the Service can't be asked. */
-function chooseRequest(
+export function chooseRequest(
   service: Service,
   pods: readonly Pod[],
   params: ServiceParams,

@@ -7,6 +7,7 @@ import type { KubeClient } from "../../core/kube/client.ts";
 import { isPodHealthy, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
 import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
 import { isSystemNamespace } from "../../core/kube/workload-status.ts";
+import { featureRequestFinders } from "../../features/joined/request-finders.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
@@ -61,7 +62,9 @@ export async function findDestinations(
       objections: [],
     };
   if (params.workloads !== undefined) {
-    const found = await findApplicationRequests(kube, params.workloads, params, signal);
+    const [findRequests = findApplicationRequests] =
+      params.others === true ? featureRequestFinders : [];
+    const found = await findRequests(kube, params.workloads, params, signal);
     return { ...found, unasked: [], objections: [] };
   }
   const pageSetting = PAGE_SETTINGS.find((name) => params[name] !== undefined);

@@ -5,22 +5,37 @@ import { say } from "../../../text/say.ts";
 import type { WorkloadWatched } from "../core/records.ts";
 
 export function describeWatched(
-  { traits, subjects, objection, isBystander, role, isWorker }: WatchedWorkload,
+  watched: WatchedWorkload,
   { working, failing }: Placement,
 ): WorkloadWatched {
-  const probes = working
-    .filter(({ placed }) => subjects.includes(placed.subject))
-    .map(({ placed }) => placed.probe);
-  const failure = failing.find(({ subject }) => subjects.includes(subject))?.why;
-  const why =
+  const {
+    traits,
+    subjects,
+    objection,
+    isBystander,
+    role,
+    optionalSubjects = [],
+    standIns = [],
+  } = watched;
+  const isOwn = ({ subject }: { readonly subject: string }): boolean =>
+    subjects.includes(subject) || optionalSubjects.includes(subject);
+  const placed = working.map((each) => each.placed).filter(isOwn);
+  const hasStandIn = placed.some(({ subject }) => standIns.includes(subject));
+  const failure = failing.find(({ subject }) => !hasStandIn && subjects.includes(subject))?.why;
+  const unasked =
     (failure && say`${failure}, or name another page with --set paths=${traits.name}=/PAGE`) ??
-    (probes.length === 0 ? objection : null);
+    (placed.length === 0 ? objection : null);
+  const untested = [...(watched.untested ?? []), ...failing.filter(isOwn)]
+    .filter(({ why }) => role !== undefined && why !== failure && why !== unasked)
+    .map(({ subject, why }) => ({ subject, ...recordField("why", why) }));
+  const isWorker = role !== "left-out" && placed.length === 0 && unasked === null;
   return {
     traits,
-    probes,
+    probes: placed.map(({ probe }) => probe),
     ...(isBystander && { isBystander }),
     ...(role && { role }),
     ...(isWorker && { isWorker }),
-    ...(why !== null && recordField("unasked", why)),
+    ...(untested.length > 0 && { untested }),
+    ...(unasked !== null && recordField("unasked", unasked)),
   };
 }

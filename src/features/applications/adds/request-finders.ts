@@ -1,0 +1,4 @@
+import type { RequestFinder } from "../../../probes/service/application.ts";
+import { findRequests } from "../probes/find-requests.ts";
+
+export const requestFinders: readonly RequestFinder[] = [findRequests];

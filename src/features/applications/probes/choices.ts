@@ -1,0 +1,121 @@
+// All ways to an application's workloads, each with its request or the reason that it has none.
+import { targetNumber } from "../../../core/application/ports.ts";
+import { matchesEntry } from "../../../core/application/selection.ts";
+import { objectName } from "../../../core/kube/objects.ts";
+import type { ServiceParams } from "../../../probes/kinds/service.ts";
+import { parsePaths } from "../../../probes/service/application.ts";
+import type { Destination } from "../../../probes/service/requests.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import type { Backend } from "./backends.ts";
+import { chooseRouteRequest, listControllerRequests } from "./routes/route-requests.ts";
+import type { Rule } from "./routes/rule.ts";
+import {
+  choosePorts,
+  chooseServiceRequest,
+  speaksMysql,
+  toDestination,
+} from "./service-requests.ts";
+
+export interface Choice {
+  readonly subject: string;
+  readonly backend: Backend;
+  /** A workload is not tested without its `main` requests. The others change no exit code. */
+  readonly kind: "main" | "route" | "extra";
+  readonly request: Destination | Message;
+  /** The team named its page. */
+  readonly isNamed?: boolean;
+}
+
+export function listChoices(
+  backends: readonly Backend[],
+  rules: readonly Rule[],
+  probeParams: ServiceParams,
+): readonly Choice[] {
+  const paths = parsePaths(probeParams.paths ?? "");
+  const seen = new Set<string>();
+  return backends.flatMap((backend) => {
+    const { name, workloads, purpose } = backend;
+    const [entry, path = probeParams.path] =
+      paths.find(([each]) => [name, ...workloads].some((one) => matchesEntry(each, one))) ?? [];
+    const params = { ...probeParams, path, connection: probeParams.connection ?? "mixed" };
+    const routed = listRouteChoices(backend, rules, params);
+    const siblings = backends.filter((each) =>
+      each.workloads.some((one) => workloads.includes(one)),
+    );
+    const isOnlyWay = siblings.every((each) => each.purpose !== "clients");
+    // A page for a workload goes to its clients' Service, if it has one.
+    const isWanted =
+      entry !== undefined && (isOnlyWay || !workloads.some((each) => matchesEntry(entry, each)));
+    if (purpose === "clients")
+      return [...listServiceChoices(backend, rules, params, seen), ...routed];
+    const isShown = isWanted || (isOnlyWay && purpose === "discovery");
+    const direct = isShown ? listServiceChoices(backend, rules, params, seen) : [];
+    return [...direct.map((each): Choice => ({ ...each, kind: "extra" })), ...routed];
+  });
+}
+
+/** Adds to `seen`, since two Services to the same pods, port and page need only one probe. */
+function listServiceChoices(
+  backend: Backend,
+  rules: readonly Rule[],
+  params: ServiceParams,
+  seen: Set<string>,
+): readonly Choice[] {
+  const { name, service, pods } = backend;
+  const ports = choosePorts(backend);
+  const about = { subject: name, backend };
+  const isNamed = params.path !== undefined;
+  const ownAnswers = isNamed ? undefined : listControllerRequests(backend, rules, params);
+  const choices = ports.flatMap((port, index): readonly Choice[] => {
+    const isFirst = index === 0;
+    if (ownAnswers !== undefined && !isFirst) return [];
+    const path = isFirst ? params.path : undefined;
+    const subject = isFirst ? name : `${name}:${port.port}`;
+    const kind = isFirst && service.spec?.selector !== undefined ? "main" : "extra";
+    const request =
+      ownAnswers === undefined
+        ? chooseServiceRequest(backend, port, { ...params, path })
+        : toDestination(backend, port, ownAnswers, params);
+    if ("say" in request) return [{ subject, backend, kind, request }];
+    const key = JSON.stringify([pods.map(objectName), targetNumber(port, pods[0]), path]);
+    if (seen.has(key)) return [];
+    seen.add(key);
+    return [{ subject, backend, kind, isNamed, request: { ...request, subject } }];
+  });
+  if (speaksMysql(backend))
+    return [
+      ...choices,
+      {
+        ...about,
+        kind: "extra",
+        request: say`MySQL blocks clients that connect without logging in, so it gets no requests`,
+      },
+    ];
+  return ports.length > 0
+    ? choices
+    : [{ ...about, kind: "main", request: say`Service "${name}" has no TCP port for clients` }];
+}
+
+function listRouteChoices(
+  backend: Backend,
+  rules: readonly Rule[],
+  params: ServiceParams,
+): readonly Choice[] {
+  const leading = rules.filter(({ backends }) =>
+    backends.some(({ service }) => service === backend.name),
+  );
+  return [...groupBy(leading, ({ route }) => route)].map(([route, own]) => {
+    const isShared = rules.some(
+      (rule) =>
+        rule.route === route && rule.backends.some(({ service }) => service !== backend.name),
+    );
+    const subject = isShared ? `${route} (${backend.name})` : route;
+    return {
+      subject,
+      backend,
+      kind: "route",
+      request: chooseRouteRequest({ subject, backend, own }, rules, params),
+    };
+  });
+}

@@ -1,0 +1,133 @@
+// The requests and rows of a `service` probe with `others`, which judges the whole application.
+import { findRole, isSpared, type Role } from "../../../core/application/roles.ts";
+import { type Autoscaler, readTraits } from "../../../core/application/traits.ts";
+import {
+  type AppWorkload,
+  listDeployedWorkloads,
+  readApplication,
+} from "../../../core/application/workloads.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { PodDisruptionBudget } from "../../../core/kube/objects.ts";
+import type { ServiceParams } from "../../../probes/kinds/service.ts";
+import {
+  type ApplicationRequests,
+  chooseRequest,
+  MAX_SERVICES,
+  nothingToAsk,
+  refuseTooMany,
+  refuseUnknownPaths,
+  type WatchedWorkload,
+} from "../../../probes/service/application.ts";
+import { say } from "../../../text/say.ts";
+import { readBackends } from "./backends.ts";
+import { type Choice, listChoices } from "./choices.ts";
+import { readRules } from "./routes/read-rules.ts";
+
+const KINDS: readonly Choice["kind"][] = ["main", "route", "extra"];
+
+export async function findRequests(
+  kube: Pick<KubeClient, "list">,
+  selected: string,
+  params: ServiceParams,
+  signal: AbortSignal,
+): Promise<ApplicationRequests> {
+  const { bystanders = "" } = params;
+  const roleOf = (name: string): Role => findRole({ workloads: selected, bystanders }, name);
+  const [workloads, { rules, forbidden }, budgets, autoscalers] = await Promise.all([
+    readWorkloads(kube, [selected, bystanders], signal),
+    readRules(kube, signal),
+    kube.list<PodDisruptionBudget>("poddisruptionbudgets", {}, signal),
+    kube.list<Autoscaler>("horizontalpodautoscalers", {}, signal),
+    refuseUnknownPaths(kube, params, signal),
+  ]);
+  const backends = (await readBackends(kube, workloads, signal)).filter((backend) =>
+    backend.workloads.some((name) => roleOf(name) !== "left-out"),
+  );
+  const isOnlooker = ({ backend }: Choice): boolean =>
+    backend.workloads.map(roleOf).every(isSpared);
+  const choices = applyLimit(listChoices(backends, rules, params), isOnlooker, params);
+  const asked = choices.flatMap((choice) =>
+    "subject" in choice.request
+      ? [{ ...choice.request, ...(isOnlooker(choice) && { isOnlooker: true }) }]
+      : [],
+  );
+  const watched = workloads.map((workload) => {
+    const role = roleOf(workload.name);
+    const own = choices.filter(
+      ({ backend }) => role !== "left-out" && backend.workloads.includes(workload.name),
+    );
+    return {
+      traits: readTraits(workload, budgets.items, autoscalers.items),
+      role,
+      isBystander: role === "bystander",
+      ...describeChoices(own, forbidden),
+    };
+  });
+  const unaskable = watched.filter(
+    ({ role, objection }) => role === "target" && objection !== null,
+  );
+  if (asked.length === 0 && unaskable.length > 0) throw nothingToAsk(unaskable);
+  return { asked, watched };
+}
+
+/** The selected ones first. They may be in a namespace of the cluster's own. */
+async function readWorkloads(
+  kube: Pick<KubeClient, "list">,
+  selections: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly AppWorkload[]> {
+  const lists = await Promise.all([
+    ...selections
+      .filter((each) => each !== "")
+      .map((each) => readApplication(kube, each, signal, { includeWorkers: true })),
+    listDeployedWorkloads(kube, signal),
+  ]);
+  return [...new Map(lists.flat().map((workload) => [workload.name, workload])).values()];
+}
+
+/** Only the Services that a probe without `others` asks too can refuse a run, so they come first. */
+function applyLimit(
+  choices: readonly Choice[],
+  isOnlooker: (choice: Choice) => boolean,
+  params: ServiceParams,
+): readonly Choice[] {
+  const askable = choices.filter(({ request }) => "subject" in request);
+  const basic = askable
+    .filter((choice) => choice.kind === "main" && !isOnlooker(choice))
+    .filter(({ backend }) => "subject" in chooseRequest(backend.service, backend.pods, params));
+  refuseTooMany(basic.length);
+  const beyond = askable
+    .filter((choice) => !basic.includes(choice))
+    .toSorted(
+      (a, b) =>
+        Number(isOnlooker(a)) - Number(isOnlooker(b)) ||
+        KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind),
+    )
+    .slice(MAX_SERVICES - basic.length);
+  const request = say`one run asks at most ${MAX_SERVICES} Services and routes`;
+  return choices.map((choice) => (beyond.includes(choice) ? { ...choice, request } : choice));
+}
+
+function describeChoices(
+  choices: readonly Choice[],
+  forbidden: readonly string[],
+): Omit<WatchedWorkload, "traits" | "isBystander"> {
+  const main = choices.filter(({ kind }) => kind === "main");
+  const listSubjects = (some: readonly Choice[]) =>
+    some.flatMap(({ request }) => ("subject" in request ? [request.subject] : []));
+  const listReasons = (some: readonly Choice[]) =>
+    some.flatMap(({ subject, request }) => ("say" in request ? [{ subject, why: request }] : []));
+  const unread = forbidden.toSorted().map((subject) => ({
+    subject,
+    why: say`the kubeconfig's user may not list this resource; run "firedrill rbac" and apply the roles that it prints`,
+  }));
+  const canStandIn = ({ kind, backend }: Choice): boolean =>
+    kind === "route" && main.every((each) => each.backend === backend && each.isNamed !== true);
+  return {
+    subjects: listSubjects(main),
+    objection: listReasons(main)[0]?.why ?? null,
+    optionalSubjects: listSubjects(choices.filter(({ kind }) => kind !== "main")),
+    standIns: listSubjects(choices.filter(canStandIn)),
+    untested: [...listReasons(choices), ...(main.length > 0 ? unread : [])],
+  };
+}

@@ -1,0 +1,192 @@
+// The requests that enter through a controller: for a backend, and for the controller itself.
+import { findHttpCheck, targetNumber, tcpPorts } from "../../../../core/application/ports.ts";
+import { objectName } from "../../../../core/kube/objects.ts";
+import type { ServiceParams } from "../../../../probes/kinds/service.ts";
+import type { RequestSettings } from "../../../../probes/request/fields.ts";
+import { address, type Destination } from "../../../../probes/service/requests.ts";
+import { type Message, say } from "../../../../text/say.ts";
+import type { Backend } from "../backends.ts";
+import { findProtocol } from "../protocols.ts";
+import { listArguments, listEntrances } from "./controllers.ts";
+import {
+  type Controller,
+  type Entrance,
+  findFrontPath,
+  listPublicPaths,
+  matchesHost,
+  matchesPath,
+  type Rule,
+} from "./rule.ts";
+
+/** Each is tried before the fault, until one works. */
+const MAX_CANDIDATES = 12;
+/** A redirect, a 401 or a 404 may be the controller's own, and outlast every pod behind it. */
+const BACKEND_STATUS = 200;
+const NO_ROUTE = { host: "firedrill.invalid", status: 404 } as const;
+
+export interface RoutedBackend {
+  readonly subject: string;
+  readonly backend: Backend;
+  /** The rules of one route that lead to it. */
+  readonly own: readonly Rule[];
+}
+
+/** Returns the reason if the route can't be asked. `params.path` is the page that the team named. */
+export function chooseRouteRequest(
+  { subject, backend, own }: RoutedBackend,
+  all: readonly Rule[],
+  params: ServiceParams,
+): Destination | Message {
+  const usable = own.filter((rule) => findObjection(rule, backend) === undefined);
+  const [first = own[0]] = usable;
+  const controller = first?.entrances[0]?.controller.workload;
+  if (first === undefined || controller === undefined)
+    return say`Firedrill found no controller with a Service for it; deploy one with the application`;
+  const listRequests = (listPaths: (rule: Rule) => readonly string[]): readonly RequestSettings[] =>
+    usable
+      .flatMap((rule) =>
+        rule.entrances
+          .filter((entrance) => entrance.controller.workload === controller)
+          .flatMap((entrance) =>
+            [...new Set(listPaths(rule))]
+              .filter((path) => reachesBackend(rule, entrance, path, all))
+              .map((path) => toRuleRequest(rule, entrance, path, params)),
+          ),
+      )
+      .slice(0, MAX_CANDIDATES);
+  const toDestination = ([settings, ...fallbacks]: readonly RequestSettings[]):
+    | Destination
+    | undefined =>
+    settings && {
+      subject,
+      settings,
+      fallbacks,
+      workloads: backend.workloads,
+      route: { name: first.route, controller },
+    };
+  const pages = listRequests((rule) => listUsualPaths(rule, backend));
+  const named = listRequests((rule) =>
+    params.path === undefined ? [] : listPublicPaths(rule, params.path),
+  );
+  const chosen = toDestination([...named, ...pages]);
+  const usual = named.length > 0 ? toDestination(pages) : undefined;
+  if (chosen !== undefined) return { ...chosen, ...(usual && { usual }) };
+  return (
+    findObjection(first, backend) ??
+    say`no known page matches it; name one with --set paths=${backend.name}=/PAGE`
+  );
+}
+
+function findPort({ backends }: Rule, { name, service }: Backend) {
+  const wanted = backends.find((each) => each.service === name)?.port;
+  return tcpPorts(service).find((port) => port.port === wanted || port.name === wanted);
+}
+
+function findObjection(rule: Rule, backend: Backend): Message | undefined {
+  const port = findPort(rule, backend);
+  if (rule.objection !== undefined) return rule.objection;
+  if (backend.purpose === "internal")
+    return say`Service "${backend.name}" is for peers, a single member, metrics or a webhook`;
+  const speaksHttp =
+    port !== undefined && (findProtocol(port, backend.pods[0]) ?? "http") === "http";
+  return speaksHttp ? undefined : say`it leads to no HTTP port of Service "${backend.name}"`;
+}
+
+function listUsualPaths(rule: Rule, backend: Backend): readonly string[] {
+  const port = findPort(rule, backend);
+  const front = findFrontPath(rule);
+  const healthPages = (["livenessProbe", "readinessProbe"] as const).flatMap(
+    (probe) =>
+      (port && findHttpCheck(port, backend.pods[0], [probe])?.path?.replace(/^\/?/, "/")) ?? [],
+  );
+  return [
+    front,
+    front.replace(/\/?$/, "/"),
+    ...healthPages.flatMap((page) => listPublicPaths(rule, page)),
+  ];
+}
+
+/** False if the controller, or another rule's backend, may answer instead. */
+function reachesBackend(
+  rule: Rule,
+  entrance: Entrance,
+  path: string,
+  all: readonly Rule[],
+): boolean {
+  // The default server of ingress-nginx answers this page itself.
+  if (rule.host === undefined && path.startsWith("/healthz")) return false;
+  const isRival = (other: Rule): boolean =>
+    other.objection === undefined &&
+    other.host === rule.host &&
+    other.backends.some(({ service }) => !rule.backends.some((each) => each.service === service)) &&
+    other.entrances.some((each) => toOrigin(each) === toOrigin(entrance)) &&
+    listConditions(other).every((each) => listConditions(rule).includes(each)) &&
+    matchesPath(other, path);
+  return matchesPath(rule, path) && all.filter(isRival).every((other) => precedes(rule, other));
+}
+
+function listConditions({ headers = {}, query = {} }: Rule): readonly string[] {
+  return [...Object.entries(headers), ...Object.entries(query)].map((pair) => pair.join("="));
+}
+
+function precedes(rule: Rule, other: Rule): boolean {
+  const lead =
+    Number(rule.match === "exact") - Number(other.match === "exact") ||
+    rule.path.length - other.path.length ||
+    listConditions(rule).length - listConditions(other).length;
+  return lead > 0;
+}
+
+function toOrigin({ scheme, controller, port }: Entrance): string {
+  return `${scheme}://${address(controller.service, port, controller.pods)}`;
+}
+
+function toRuleRequest(
+  rule: Rule,
+  entrance: Entrance,
+  path: string,
+  params: ServiceParams,
+): RequestSettings {
+  const url = new URL(toOrigin(entrance) + path);
+  for (const [name, value] of Object.entries(rule.query ?? {})) url.searchParams.set(name, value);
+  return {
+    ...params,
+    url: toOrigin(entrance) + url.pathname + url.search,
+    host: rule.host?.replace("*", "firedrill"),
+    headers: { ...params.headers, ...rule.headers },
+    status: BACKEND_STATUS,
+    // A test cluster rarely has the real certificate.
+    insecure: params.ca === undefined,
+  };
+}
+
+/**
+ * Requests that no route matches, so that the controller isn't blamed for a backend. Empty if every
+ * request reaches one. Undefined if this Service doesn't lead to a controller's entrance.
+ */
+export function listControllerRequests(
+  { name, service, pods, workloads }: Backend,
+  all: readonly Rule[],
+  params: ServiceParams,
+): readonly RequestSettings[] | undefined {
+  const isOwn = ({ controller, port }: Entrance): boolean =>
+    objectName(controller.service) === name ||
+    (workloads.includes(controller.workload) &&
+      tcpPorts(service).some(
+        (each) => targetNumber(each, pods[0]) === targetNumber(port, pods[0]),
+      ));
+  const rules = all.filter(({ entrances }) => entrances.some(isOwn));
+  const known = rules[0]?.entrances[0]?.controller;
+  if (known === undefined) return undefined;
+  const controller: Controller = { ...known, service };
+  const hasCatchAll =
+    listArguments(controller).some((each) => each.startsWith("--default-backend-service")) ||
+    rules.some((rule) => matchesHost(rule.host, NO_ROUTE.host) && matchesPath(rule, "/"));
+  if (hasCatchAll) return [];
+  return listEntrances(controller).map((entrance) => ({
+    ...params,
+    ...NO_ROUTE,
+    url: `${toOrigin(entrance)}/`,
+    insecure: true,
+  }));
+}

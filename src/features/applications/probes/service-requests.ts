@@ -1,0 +1,116 @@
+// The requests that go straight to a Service: one for each protocol that it speaks.
+import { listServingPorts } from "../../../core/application/client-services.ts";
+import { findScheme, type Port } from "../../../core/application/ports.ts";
+import { isHeadless } from "../../../core/application/workloads.ts";
+import type { ServiceParams } from "../../../probes/kinds/service.ts";
+import type { RequestSettings } from "../../../probes/request/fields.ts";
+import {
+  address,
+  type Destination,
+  findObjection,
+  harmlessRequest,
+  listPageRequests,
+  prefersOwnZone,
+} from "../../../probes/service/requests.ts";
+import { type Message, say } from "../../../text/say.ts";
+import type { Backend } from "./backends.ts";
+import { findGrpcService, findProtocol } from "./protocols.ts";
+
+const SPOKEN = ["http", "grpc", "postgres", "redis"] as const;
+
+/** The first port of each protocol, or else the first port. Empty for MySQL. */
+export function choosePorts(backend: Backend): readonly Port[] {
+  const ports = listServingPorts(backend.service);
+  const known = SPOKEN.flatMap(
+    (protocol) => ports.find((port) => findProtocol(port, backend.pods[0]) === protocol) ?? [],
+  );
+  return known.length > 0 || speaksMysql(backend) ? known : ports.slice(0, 1);
+}
+
+export function speaksMysql({ service, pods }: Backend): boolean {
+  return listServingPorts(service).some((port) => findProtocol(port, pods[0]) === "mysql");
+}
+
+/** Returns the reason if the port can't be asked. `params.path` is the page that the team named. */
+export function chooseServiceRequest(
+  backend: Backend,
+  port: Port,
+  params: ServiceParams,
+): Destination | Message {
+  const { name, service, pods } = backend;
+  if (isHeadless(service) && pods.length > 1)
+    return say`Service "${name}" is headless, so its clients choose a pod themselves`;
+  const usual = toDestination(
+    backend,
+    port,
+    listRequests(backend, port, { ...params, path: undefined }),
+    params,
+  );
+  if (params.path === undefined) return usual;
+  const named = toDestination(backend, port, listPageRequests(service, port, pods, params), params);
+  return "say" in named ? named : { ...named, fallbacks: [], ...("subject" in usual && { usual }) };
+}
+
+/** Tries these requests in turn, and a bare connection last. */
+export function toDestination(
+  { name: subject, service, pods, workloads }: Backend,
+  port: Port,
+  requests: readonly RequestSettings[],
+  params: ServiceParams,
+): Destination | Message {
+  const bare: RequestSettings = {
+    ...params,
+    url: `tcp://${address(service, port, pods)}`,
+    connection: "new",
+  };
+  const [settings = bare, ...fallbacks] = [...requests, bare];
+  const object = (each: RequestSettings): Message | undefined =>
+    findObjection(service, listServingPorts(service), pods, { subject, settings: each })?.said;
+  return (
+    object(settings) ?? {
+      subject,
+      settings,
+      fallbacks: fallbacks.filter((each) => object(each) === undefined),
+      isGuess: findProtocol(port, pods[0]) !== "http",
+      isZonal: prefersOwnZone(service),
+      workloads,
+    }
+  );
+}
+
+function listRequests(
+  backend: Backend,
+  port: Port,
+  params: ServiceParams,
+): readonly RequestSettings[] {
+  const { service, pods } = backend;
+  const protocol = findProtocol(port, pods[0]) ?? "http";
+  if (protocol === "http") return listHttpRequests(backend, port, params);
+  const host = address(service, port, pods);
+  const scheme = findScheme(port, pods[0]);
+  const checked = encodeURIComponent(findGrpcService(port, pods[0]) ?? "");
+  const grpcSchemes = scheme === "https" ? ["grpcs", "grpc"] : ["grpc", "grpcs"];
+  const urls =
+    protocol === "grpc"
+      ? grpcSchemes.map((each) => `${each}://${host}/${checked}`)
+      : [`${protocol}://${host}`];
+  return [
+    ...urls.map((url) => ({ ...params, url, insecure: params.ca === undefined })),
+    // Redis logs an HTTP request as an attack, so that needs a sign of its own.
+    ...(scheme === null ? [] : listHttpRequests(backend, port, params)),
+  ];
+}
+
+function listHttpRequests(
+  { service, pods }: Backend,
+  port: Port,
+  params: ServiceParams,
+): readonly RequestSettings[] {
+  const pages = listPageRequests(service, port, pods, params);
+  const readiness = harmlessRequest(service, [port], pods, params)?.settings;
+  return [
+    ...pages,
+    ...(readiness?.url.startsWith("http") === true ? [readiness] : []),
+    ...pages.slice(0, 1).map((frontPage) => ({ ...frontPage, anyAnswer: true })),
+  ];
+}
