@@ -8,14 +8,9 @@ import type { Destination } from "../../../probes/service/requests.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import type { Backend } from "./backends.ts";
-import { chooseRouteRequest, listControllerRequests } from "./routes/route-requests.ts";
+import { chooseControllerRequest, chooseRouteRequest } from "./routes/route-requests.ts";
 import type { Rule } from "./routes/rule.ts";
-import {
-  choosePorts,
-  chooseServiceRequest,
-  speaksMysql,
-  toDestination,
-} from "./service-requests.ts";
+import { choosePorts, chooseServiceRequest, speaksMysql } from "./service-requests.ts";
 
 export interface Choice {
   readonly subject: string;
@@ -66,17 +61,14 @@ function listServiceChoices(
   const ports = choosePorts(backend);
   const about = { subject: name, backend };
   const isNamed = params.path !== undefined;
-  const ownAnswers = isNamed ? undefined : listControllerRequests(backend, rules, params);
+  const asController = isNamed ? undefined : chooseControllerRequest(backend, rules, params);
   const choices = ports.flatMap((port, index): readonly Choice[] => {
     const isFirst = index === 0;
-    if (ownAnswers !== undefined && !isFirst) return [];
+    if (asController !== undefined && !isFirst) return [];
     const path = isFirst ? params.path : undefined;
     const subject = isFirst ? name : `${name}:${port.port}`;
     const kind = isFirst && service.spec?.selector !== undefined ? "main" : "extra";
-    const request =
-      ownAnswers === undefined
-        ? chooseServiceRequest(backend, port, { ...params, path })
-        : toDestination(backend, port, ownAnswers, params);
+    const request = asController ?? chooseServiceRequest(backend, port, { ...params, path });
     if ("say" in request) return [{ subject, backend, kind, request }];
     const key = JSON.stringify([pods.map(objectName), targetNumber(port, pods[0]), path]);
     if (seen.has(key)) return [];

@@ -1,7 +1,7 @@
 // suites/application judges each workload apart, and never passes one that it didn't test.
 import { expect, test } from "vitest";
 import { drill } from "../../../../test/simulator/drill.ts";
-import { addCart, forbidDisruptions } from "../../../../test/simulator/model/objects.ts";
+import { addCart, forbidDisruptions, workload } from "../../../../test/simulator/model/objects.ts";
 import type { World } from "../../../../test/simulator/model/world.ts";
 import { loadShipped } from "../../../../test/simulator/playbooks.ts";
 import type { SimulatedRun } from "../../../../test/simulator/simulate.ts";
@@ -61,6 +61,7 @@ test("a bystander fails a run that takes it down, and is left out of one that mi
 test("a workload that can't be asked is not tested, until it is left out", async () => {
   const prepare = (world: World) => {
     withCart(world);
+    world.cluster().kube.put("deployments", workload("demo", "cart", { app: "cart" }, 2));
     changeService(world, "cart", { clusterIP: "None" });
   };
   const all = await drill("application/pod-crash", { prepare });

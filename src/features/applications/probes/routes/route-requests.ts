@@ -1,22 +1,14 @@
 // The requests that enter through a controller: for a backend, and for the controller itself.
 import { findHttpCheck, targetNumber, tcpPorts } from "../../../../core/application/ports.ts";
-import { objectName } from "../../../../core/kube/objects.ts";
 import type { ServiceParams } from "../../../../probes/kinds/service.ts";
 import type { RequestSettings } from "../../../../probes/request/fields.ts";
 import { address, type Destination } from "../../../../probes/service/requests.ts";
 import { type Message, say } from "../../../../text/say.ts";
 import type { Backend } from "../backends.ts";
 import { findProtocol } from "../protocols.ts";
-import { listArguments, listEntrances } from "./controllers.ts";
-import {
-  type Controller,
-  type Entrance,
-  findFrontPath,
-  listPublicPaths,
-  matchesHost,
-  matchesPath,
-  type Rule,
-} from "./rule.ts";
+import { toDestination } from "../service-requests.ts";
+import { listArguments } from "./controllers.ts";
+import { type Entrance, findFrontPath, listPublicPaths, matchesPath, type Rule } from "./rule.ts";
 
 /** Each is tried before the fault, until one works. */
 const MAX_CANDIDATES = 12;
@@ -54,7 +46,7 @@ export function chooseRouteRequest(
           ),
       )
       .slice(0, MAX_CANDIDATES);
-  const toDestination = ([settings, ...fallbacks]: readonly RequestSettings[]):
+  const tryInTurn = ([settings, ...fallbacks]: readonly RequestSettings[]):
     | Destination
     | undefined =>
     settings && {
@@ -68,8 +60,8 @@ export function chooseRouteRequest(
   const named = listRequests((rule) =>
     params.path === undefined ? [] : listPublicPaths(rule, params.path),
   );
-  const chosen = toDestination([...named, ...pages]);
-  const usual = named.length > 0 ? toDestination(pages) : undefined;
+  const chosen = tryInTurn([...named, ...pages]);
+  const usual = named.length > 0 ? tryInTurn(pages) : undefined;
   if (chosen !== undefined) return { ...chosen, ...(usual && { usual }) };
   return (
     findObjection(first, backend) ??
@@ -161,32 +153,36 @@ function toRuleRequest(
 }
 
 /**
- * Requests that no route matches, so that the controller isn't blamed for a backend. Empty if every
- * request reaches one. Undefined if this Service doesn't lead to a controller's entrance.
+ * A request that no route matches, so that the controller isn't blamed for a backend, or else a bare
+ * connection. Undefined if this Service doesn't lead to a controller's entrance.
  */
-export function listControllerRequests(
-  { name, service, pods, workloads }: Backend,
+export function chooseControllerRequest(
+  backend: Backend,
   all: readonly Rule[],
   params: ServiceParams,
-): readonly RequestSettings[] | undefined {
-  const isOwn = ({ controller, port }: Entrance): boolean =>
-    objectName(controller.service) === name ||
-    (workloads.includes(controller.workload) &&
-      tcpPorts(service).some(
-        (each) => targetNumber(each, pods[0]) === targetNumber(port, pods[0]),
-      ));
-  const rules = all.filter(({ entrances }) => entrances.some(isOwn));
-  const known = rules[0]?.entrances[0]?.controller;
-  if (known === undefined) return undefined;
-  const controller: Controller = { ...known, service };
+): Destination | Message | undefined {
+  const { service, pods, workloads } = backend;
+  const findOwnPort = ({ controller, port }: Entrance) =>
+    workloads.includes(controller.workload)
+      ? tcpPorts(service).find(
+          (each) => targetNumber(each, pods[0]) === targetNumber(port, pods[0]),
+        )
+      : undefined;
+  const rules = all.filter(({ entrances }) => entrances.some(findOwnPort));
+  const entrances = (rules[0]?.entrances ?? []).flatMap((entrance) => {
+    const port = findOwnPort(entrance);
+    return port ? [{ ...entrance, port, controller: { ...entrance.controller, service } }] : [];
+  });
+  const [first] = entrances;
+  if (first === undefined) return undefined;
   const hasCatchAll =
-    listArguments(controller).some((each) => each.startsWith("--default-backend-service")) ||
-    rules.some((rule) => matchesHost(rule.host, NO_ROUTE.host) && matchesPath(rule, "/"));
-  if (hasCatchAll) return [];
-  return listEntrances(controller).map((entrance) => ({
+    listArguments(first.controller).some((each) => each.startsWith("--default-backend-service")) ||
+    rules.some((rule) => rule.host === undefined && matchesPath(rule, "/"));
+  const requests = entrances.map((entrance) => ({
     ...params,
     ...NO_ROUTE,
     url: `${toOrigin(entrance)}/`,
     insecure: true,
   }));
+  return toDestination(backend, first.port, hasCatchAll ? [] : requests, params);
 }
