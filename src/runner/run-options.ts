@@ -29,6 +29,8 @@ export interface RunOptions extends PlaybookContext {
     readonly onStop: (reason: RunAborted) => void;
   };
   readonly invocation?: Invocation | undefined;
+  /** The id in the labels of a probing pod that outlives this run. */
+  readonly podOwner?: string | undefined;
   readonly isBlind?: boolean | undefined;
   readonly repeat: { readonly index: number; readonly of: number } | null;
   readonly onEvent: (event: RunEvent) => void;

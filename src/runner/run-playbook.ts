@@ -238,7 +238,7 @@ async function endRecovery(
 }
 
 function describeActiveRun(
-  { playbook, target, isBlind }: RunOptions,
+  { playbook, target, isBlind, podOwner }: RunOptions,
   { holder, journal, observers }: OpenedRun,
 ): ActiveRun {
   const { type, name, fingerprint, throwAway } = target;
@@ -248,6 +248,7 @@ function describeActiveRun(
     ...holder,
     journal: journal.file,
     isBlind,
+    podOwner,
     ...kept,
     playbook: playbook.name,
     target: { type, name, fingerprint, throwAway },

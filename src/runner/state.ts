@@ -42,6 +42,8 @@ export interface ActiveRun extends Holder {
   /** An exercise holds the cluster between its runs, and has nothing of its own to undo. */
   readonly isExercise?: true;
   readonly isBlind?: boolean | undefined;
+  /** The id in the labels of a probing pod that the run shares with others of its command. */
+  readonly podOwner?: string | undefined;
   readonly sites?: KeptSites;
   readonly target: {
     readonly type: string;

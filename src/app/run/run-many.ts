@@ -38,6 +38,7 @@ import { noteRefused } from "./refused.ts";
 import { type ReportOptions, type RunReports, reportRun } from "./reports.ts";
 import { requireReportsFolder } from "./resolve-reports-dir.ts";
 import { runInTurn } from "./run-in-turn.ts";
+import type { SharedByRuns } from "./run-preparer.ts";
 import { webhooksFor } from "./webhooks.ts";
 
 export interface RunManyOptions extends Display, ReportOptions {
@@ -61,6 +62,8 @@ export interface RunManyOptions extends Display, ReportOptions {
   /** A plan that the fleet made just before the run, used instead of a saved one. */
   readonly ownPlan?: { readonly digest: string | null } | undefined;
   readonly isRehearsalCommand?: boolean;
+  /** Set for the runs on one target. */
+  readonly shared?: SharedByRuns["options"] | undefined;
   readonly keep?: boolean;
   /** Absent unless a command line started the runs. */
   readonly invocation?: Partial<Invocation>;
@@ -228,13 +231,22 @@ async function runOnTarget(
       await noteRefused(io, playbooks, options, refusal);
       throw refusal;
     }
+    const share = featureRunPreparers.find((each) => each.share)?.share;
+    await using shared = await share?.(used.target, playbooks);
+    const { target } = shared ?? used;
     const { done: ran, unhealthy } = await runInTurn(playbooks, {
       run: (playbook) => {
         if (playbooks.length > 1) title(playbook);
-        return runRepeatedly(io, playbook, used.target, options, progress);
+        return runRepeatedly(
+          io,
+          playbook,
+          target,
+          { ...options, shared: shared?.options },
+          progress,
+        );
       },
       isLast: isFatal,
-      checkHealth: () => confirmHealthy(io, used.target, progress),
+      checkHealth: () => confirmHealthy(io, target, progress),
     });
     // A cluster that did not recover counts as left broken by the last run.
     const done = ran.map((run) =>
@@ -358,6 +370,7 @@ async function runOnce(
   io.interrupted.throwIfAborted();
   const result = await runPlaybook(
     {
+      ...options.shared,
       playbook: fitted,
       registry: options.registry,
       target,

@@ -1,9 +1,16 @@
 import type { Playbook, TargetSpec } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetName, TargetOverrides } from "../../core/target/target-type.ts";
+import type { RunOptions } from "../../runner/run-options.ts";
 import type { Text } from "../../text/say.ts";
 import type { Io } from "../io.ts";
 import type { LoadedPlaybook } from "../playbooks/load-playbooks.ts";
+
+export interface SharedByRuns extends AsyncDisposable {
+  /** The target as the runs see it. */
+  readonly target: Target;
+  readonly options: Pick<RunOptions, "adapters" | "podOwner">;
+}
 
 /** Work that precedes the runs on one target. */
 export interface RunPreparer {
@@ -19,6 +26,8 @@ export interface RunPreparer {
     spec: TargetSpec | null,
     playbooks: readonly Playbook[],
   ) => TargetSpec | null;
+  /** Opens what the runs share, until the last has ended. */
+  readonly share?: (target: Target, playbooks: readonly Playbook[]) => Promise<SharedByRuns | null>;
   /** Splits a playbook into several runs. Never called with a plan, which stands for one run. */
   readonly split: (
     playbook: LoadedPlaybook,

@@ -11,10 +11,11 @@ const KEEP_MS = 3_600_000;
 const [tokenDigest = "", silenceMs] = process.argv.slice(-2);
 const resolvConf = readFileSync("/etc/resolv.conf", "utf8");
 const expiry = new AbortController();
-const silence = setTimeout(() => {
+const expire = (): void => {
   expiry.abort();
   setTimeout(() => process.exit(0), KEEP_MS);
-}, Number(silenceMs));
+};
+let silence = setTimeout(expire, Number(silenceMs));
 // Process 1 of a container ignores signals that it doesn't handle.
 process.on("SIGTERM", () => process.exit(0));
 
@@ -30,4 +31,8 @@ createAgent({
   nextPort: () => FIRST_PORT + (connections++ % PORTS),
   expiry: expiry.signal,
   onContact: () => silence.refresh(),
+  onReset: (ms) => {
+    clearTimeout(silence);
+    silence = setTimeout(expire, ms);
+  },
 }).listen(AGENT_PORT, "127.0.0.1");

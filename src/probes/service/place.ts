@@ -9,13 +9,22 @@ import { bestEffort } from "../../util/attempt.ts";
 import { probeImage, serviceParams } from "../kinds/service.ts";
 import type { ProbeSetup } from "../protocol.ts";
 import { type AgentLink, openLink } from "./link.ts";
-import { awaitPod, createPod, type Place } from "./pod.ts";
+import { awaitPod, createPod, type Place, type PodRequest } from "./pod.ts";
 import { AGENT_PORT, type AgentPod } from "./protocol.ts";
 import type { Destination } from "./requests.ts";
 import { buildCandidates, type Failing, tryDestination } from "./try-destination.ts";
 import { describeWorkingProbe, type WorkingProbe } from "./working-probe.ts";
 
+/** Starts a pod, or returns one that already runs and has no jobs. */
+export type PodProvider = (
+  kube: KubeClient,
+  request: PodRequest,
+  signal: AbortSignal,
+  linkTo: (pod: AgentPod) => AgentLink,
+) => Promise<AgentPod>;
+
 export interface Placing {
+  readonly providePod?: PodProvider;
   readonly probe: ProbeSpec;
   readonly destinations: readonly Destination[];
   readonly places: readonly Place[];
@@ -42,12 +51,16 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
   using forwarder = openForwarder(placing.connection, kube);
   const linkTo = (pod: AgentPod): AgentLink =>
     openLink((within) => forwarder.dialPod(pod.namespace, pod.name, AGENT_PORT, within), pod.token);
+  const providePod: PodProvider = placing.providePod ?? createPod;
   const pods: (readonly [AgentPod, Place])[] = [];
   const working: WorkingProbe[] = [];
   const failing: Failing[] = [];
   try {
     for (const place of places)
-      pods.push([await createPod(kube, { runId, params, place, silenceMs }, signal), place]);
+      pods.push([
+        await providePod(kube, { runId, params, place, silenceMs }, signal, linkTo),
+        place,
+      ]);
     for (const [pod, { zone }] of pods) {
       using first = linkTo(pod);
       const running = await awaitPod(

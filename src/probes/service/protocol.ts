@@ -8,6 +8,8 @@ export const AGENT_PORT = 14_780;
 
 export type Question =
   | { readonly op: "clock" }
+  /** Hands the pod to another run: it ends and forgets all jobs. The reply has `isExpired`. */
+  | { readonly op: "reset"; readonly silenceMs: number }
   | { readonly op: "try"; readonly request: Request; readonly deadlineMs: number }
   /** Sends up to `count` requests at once, while the usual one still gets its answers. */
   | {

@@ -18,6 +18,7 @@ export interface AgentOptions {
   readonly lookup: (deadlineMs: number) => LookupFunction | undefined;
   readonly nextPort?: () => number;
   readonly onContact: () => void;
+  readonly onReset?: (silenceMs: number) => void;
   /** Ends the requests. Their samples can still be read. */
   readonly expiry?: AbortSignal;
   readonly maxBuffered?: number;
@@ -58,6 +59,11 @@ export function createAgent(options: AgentOptions): Server {
         const quick = (): Promise<Answer> => sendOnce(question.usual, options);
         return { timesMs: await sendCrowd(slow, quick, question.count) };
       }
+      case "reset":
+        for (const job of jobs.values()) job(Number.POSITIVE_INFINITY, true);
+        jobs.clear();
+        options.onReset?.(question.silenceMs);
+        return { isExpired: options.expiry?.aborted === true };
       case "start":
         if (!jobs.has(question.id)) jobs.set(question.id, startJob(question, options));
         return {};
@@ -125,7 +131,10 @@ function startJob(
   const stopSampling = (): void => {
     isStopped = true;
     loop.stopSending();
-    if (inFlight === 0) loop[Symbol.dispose]();
+    options.expiry?.removeEventListener("abort", stopSampling);
+    if (inFlight > 0) return;
+    loop[Symbol.dispose]();
+    sender.close();
   };
   const loop = runLoop(sampler, 0, {
     onDue: (due) => void sample(due),
@@ -139,7 +148,6 @@ function startJob(
     forget(from - first);
     const samples = buffer.slice(0, MAX_REPLY_SAMPLES);
     const isDone = (stop || hasExpired) && inFlight === 0 && samples.length === buffer.length;
-    if (isDone) sender.close();
     return {
       shots: samples,
       next: first + samples.length,

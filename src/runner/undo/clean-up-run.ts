@@ -1,3 +1,6 @@
+import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
+import { deleteRunCanaries } from "../../core/operations/builders.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -45,10 +48,17 @@ export async function cleanUpRun(
       { journal, target: each },
       "-",
       "cleanup",
-      [...own, ...pods],
+      [...own, ...pods, ...sharedPodLeftovers(run.podOwner)],
       budget.signal,
     );
   }
+}
+
+/** The command that would have removed its runs' probing pod has died with this run. */
+function sharedPodLeftovers(owner: string | undefined): readonly Op[] {
+  return owner === undefined
+    ? []
+    : [deleteRunCanaries(owner, PROBES_NAMESPACE), deleteRunCanaries(owner, null)];
 }
 
 /**

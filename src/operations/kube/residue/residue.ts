@@ -6,6 +6,7 @@ import {
   type KubeClient,
   REPLICAS_ANNOTATION,
   RUN_LABEL,
+  runNamespace,
   STEP_LABEL,
   UNLABELLED_LABEL,
   VELERO_ANNOTATION,
@@ -126,7 +127,7 @@ export async function findKubeResidue(
       .filter(counts)
       .map(namespaceResidue),
     ...ofFeatures.flat(),
-    ...strays.map(strayResidue),
+    ...strays.filter(([, run]) => !isOfIgnoredRun(runNamespace(run), ignoreTags)).map(strayResidue),
   ];
 }
 

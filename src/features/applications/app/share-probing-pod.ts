@@ -1,0 +1,40 @@
+import type { SharedByRuns } from "../../../app/run/run-preparer.ts";
+import type { Playbook } from "../../../core/playbook.ts";
+import { SERVICE_PROBE } from "../../../core/records/customers.ts";
+import type { Target } from "../../../core/target/target.ts";
+
+/** Null on a real cluster, where each run must leave nothing behind. */
+export async function shareProbingPod(
+  target: Target,
+  playbooks: readonly Playbook[],
+): Promise<SharedByRuns | null> {
+  if (target.environment !== "disposable" || target.kube === null || !playbooks.every(canShare))
+    return null;
+  const [{ openSharedPods }, { placeProbe }] = await Promise.all([
+    import("../runner/shared-pods.ts"),
+    import("../../../probes/service/place.ts"),
+  ]);
+  const pods = openSharedPods(target);
+  return {
+    target: pods.target,
+    options: {
+      podOwner: pods.owner,
+      adapters: {
+        placeProbe: (placing, signal) =>
+          placeProbe({ ...placing, providePod: pods.provide }, signal),
+      },
+    },
+    [Symbol.asyncDispose]: pods[Symbol.asyncDispose],
+  };
+}
+
+/** A second probe in one run would take the pod from the first. */
+function canShare({ probes, canaries }: Playbook): boolean {
+  const [first, second] = probes.filter(({ type }) => type === SERVICE_PROBE);
+  return (
+    first?.params["workloads"] !== undefined &&
+    first.site === undefined &&
+    second === undefined &&
+    canaries.namespace === null
+  );
+}

@@ -1,0 +1,98 @@
+// The runs of one command share their probing pod, because starting one takes seconds.
+import { type KubeClient, runNamespace } from "../../../core/kube/client.ts";
+import type { Pod } from "../../../core/kube/objects.ts";
+import { PROBES_NAMESPACE } from "../../../core/kube/permission.ts";
+import { deleteRunCanaries } from "../../../core/operations/builders.ts";
+import { retryRead } from "../../../core/patient-read.ts";
+import type { Target } from "../../../core/target/target.ts";
+import { probeImage } from "../../../probes/kinds/service.ts";
+import type { AgentLink } from "../../../probes/service/link.ts";
+import type { PodProvider } from "../../../probes/service/place.ts";
+import { createPod, type PodRequest } from "../../../probes/service/pod.ts";
+import type { AgentPod } from "../../../probes/service/protocol.ts";
+import { say } from "../../../text/say.ts";
+import { bestEffort, orUnknown } from "../../../util/attempt.ts";
+import { deadline } from "../../../util/clock.ts";
+import { stableStringify } from "../../../util/json.ts";
+import { randomHex } from "../../../util/random.ts";
+
+/** A command that was told to stop must end within seconds. */
+const REMOVE_WITHIN_MS = 3000;
+
+interface SharedPods extends AsyncDisposable {
+  /** Takes the place of a run's id in their labels, so that no run's clean-up removes them. */
+  readonly owner: string;
+  /** Its scans for leftovers overlook these pods. */
+  readonly target: Target;
+  readonly provide: PodProvider;
+}
+
+export function openSharedPods(target: Target, create = createPod): SharedPods {
+  const id = randomHex(3);
+  const owner = `suite-${id}`;
+  const pods = new Map<string, AgentPod>();
+  let isUsed = false;
+  return {
+    owner,
+    target: { ...target, residue: (tags, signal) => target.residue([...tags, `fd-${id}`], signal) },
+    provide: async (kube, request, signal, linkTo) => {
+      const settings = describeSettings(kube, request);
+      const earlier = pods.get(settings);
+      if (earlier !== undefined) {
+        using link = linkTo(earlier);
+        if ((await orUnknown(takeOver(kube, earlier, link, request, signal))) === true)
+          return earlier;
+        // It would hold its share of a small node's CPU.
+        await bestEffort(
+          kube.remove(
+            "pods",
+            earlier.name,
+            { namespace: earlier.namespace, gracePeriodSeconds: 0 },
+            signal,
+          ),
+        );
+      }
+      isUsed = true;
+      const pod = await create(kube, { ...request, runId: owner }, signal);
+      pods.set(settings, pod);
+      return pod;
+    },
+    [Symbol.asyncDispose]: async () => {
+      if (isUsed) await removePods(target, owner);
+    },
+  };
+}
+
+/** All that shapes a pod, apart from its node. */
+function describeSettings({ canaries }: KubeClient, { params, place }: PodRequest): string {
+  return stableStringify([
+    probeImage(params),
+    params.labels ?? {},
+    params.pullSecret ?? "",
+    place.zone,
+    canaries ?? null,
+  ]);
+}
+
+/** False if the fault may hit the pod, or if it has stopped sending for good. */
+async function takeOver(
+  kube: KubeClient,
+  { namespace, name }: AgentPod,
+  link: AgentLink,
+  { place, silenceMs }: PodRequest,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const pod = await retryRead(() => kube.get<Pod>("pods", name, { namespace }, signal), signal);
+  if (pod === null || pod.metadata.deletionTimestamp !== undefined) return false;
+  if (!place.nodes.includes(pod.spec?.nodeName ?? "")) return false;
+  return (await link.ask({ op: "reset", silenceMs }, signal)).isExpired === false;
+}
+
+/** By label, which also finds a pod whose creation was interrupted. `status` shows what stays. */
+async function removePods({ kube, perform }: Target, owner: string): Promise<void> {
+  using limit = deadline(say`cleaning up`, REMOVE_WITHIN_MS);
+  await Promise.allSettled([
+    perform(deleteRunCanaries(owner, PROBES_NAMESPACE), limit.signal),
+    kube?.remove("namespaces", runNamespace(owner), {}, limit.signal),
+  ]);
+}
