@@ -46,5 +46,5 @@ spec:
   method:
     - name: Kill one pod of every workload
       drill: container-kill
-      with: { workloads: "${{ parameters.workloads }}" }
+      with: { workloads: "${{ parameters.workloads }}", includeWorkers: true }
   after: { recoveredFor: 2s, soak: 0s }

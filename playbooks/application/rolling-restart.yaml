@@ -48,5 +48,5 @@ spec:
   method:
     - name: Restart every workload
       drill: rolling-restart
-      with: { workloads: "${{ parameters.workloads }}", timeout: "${{ parameters.restartWithin }}" }
+      with: { workloads: "${{ parameters.workloads }}", includeWorkers: true, timeout: "${{ parameters.restartWithin }}" }
   after: { recoveredFor: 1s, soak: 0s }

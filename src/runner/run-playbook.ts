@@ -202,6 +202,7 @@ async function runJournaled(
     measure = probing.measure;
     const watches = await startWatches(run, probing, instruments);
     context = createStepContext(run, hooks, probing, watches);
+    for (const each of hooks) await each.beforeBaseline?.(instruments);
     await measure.baseline(stop.signal);
     const baseline = await takeBaseline(context, stop.signal);
     // Each step.
@@ -212,7 +213,7 @@ async function runJournaled(
     const broken = await undoAll(context);
     isGone = broken && (await noteLostTarget(context, endedEarly))?.gone === true;
     if (!isGone) {
-      const end = { endedEarly, broken, baseline };
+      const end = { endedEarly, broken, baseline, hooks };
       await measureRecovery(options, context, measure, end, stop);
     }
     if (!isGone && !endedEarly) await endRecovery(run, hooks);

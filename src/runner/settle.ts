@@ -35,6 +35,8 @@ export interface SettleOptions {
   readonly aborted: boolean;
   /** Aborts, with the reason, once waiting can't bring a recovery. */
   readonly hopeless?: AbortSignal;
+  /** Anything else that the recovery still lacks. */
+  readonly findMissing?: (() => Message | null) | undefined;
 }
 
 /**
@@ -198,7 +200,7 @@ async function waitForRecovery(
     return null;
   };
   for (;;) {
-    const waitingFor = missing();
+    const waitingFor = options.findMissing?.() ?? missing();
     if (waitingFor === null) return true;
     signal?.throwIfAborted();
     if (budget.signal.aborted || hopeless?.aborted === true) {

@@ -41,6 +41,11 @@ export const READ_APPLICATION: readonly Permission[] = (
   ["services", "pods", ...WORKLOAD_KINDS] as const
 ).map((on) => ({ verbs: ["list"], on, purpose: say`find the workloads behind Services` }));
 
+/** Optional, because lists can stand in for a watch. */
+export const WATCH_APPLICATION: readonly Permission[] = (["pods", ...WORKLOAD_KINDS] as const).map(
+  (on) => ({ verbs: ["watch"], on, purpose: say`see whether pods are ready`, optional: true }),
+);
+
 /**
  * Sorted by name. Throws NOTHING_PICKED if there is none, if a name matches none, or if a selected
  * Service leads to no pod. `includeWorkers` adds those with ready pods and no Service.

@@ -11,7 +11,7 @@ import { hasResidue } from "./undone.ts";
 /** A rollout that had not finished when `kube.restart` returned. */
 export type UnfinishedRollout = {
   readonly workload: string;
-  readonly reason: "unready" | "unschedulable" | "slow" | "unstarted";
+  readonly reason: "unready" | "crashing" | "unschedulable" | "slow" | "unstarted";
   /** The scheduler's words. */
   readonly message: string;
 };
@@ -19,6 +19,19 @@ export type RestartEvidence = { readonly unfinished: readonly UnfinishedRollout[
 
 export function listUnfinished(evidence: Json): readonly UnfinishedRollout[] {
   return (evidence as Partial<RestartEvidence> | null)?.unfinished ?? [];
+}
+
+/** Only pods that crash or stay unready are the application's fault. A small cluster is not. */
+export function isStuck({ reason }: UnfinishedRollout): boolean {
+  return reason === "unready" || reason === "crashing";
+}
+
+export function restartedName(workload: {
+  namespace: string;
+  name: string;
+  alias?: string | undefined;
+}): string {
+  return workload.alias ?? fullName(workload);
 }
 
 function fullName({ namespace, name }: { namespace: string; name: string }): string {
@@ -54,9 +67,14 @@ export const workloadOperations = [
             resource: z.enum(WORKLOAD_KINDS),
             namespace: z.string().min(1),
             name: z.string().min(1),
+            /** Its name in results, if a workload of another kind has the same. */
+            alias: z.string().optional(),
+            /** A store restarts after the others. A worker's old pods are not waited for. */
+            part: z.enum(["store", "worker"]).optional(),
           }),
         )
         .min(1),
+      endsAtCrashLoop: z.literal(true).optional(),
       timeoutMs: z.number().positive(),
     },
     permissions: () => [
@@ -67,13 +85,17 @@ export const workloadOperations = [
     ],
     part: "pods",
     fault: ({ workloads }) => ({ harm: "restarted", names: workloads.map(fullName) }),
-    disrupts: ({ workloads }, evidence) => ({
-      type: "restart",
-      workloads: workloads.map(fullName),
-      stuck: listUnfinished(evidence)
-        .filter(({ reason }) => reason === "unready")
-        .map(({ workload }) => workload),
-    }),
+    disrupts: ({ workloads }, evidence) => {
+      const unfinished = listUnfinished(evidence);
+      const untested = unfinished.filter((each) => !isStuck(each)).map(({ workload }) => workload);
+      return {
+        type: "restart",
+        workloads: workloads
+          .filter((each) => each.part !== "worker" || !untested.includes(restartedName(each)))
+          .map(restartedName),
+        stuck: unfinished.filter(isStuck).map(({ workload }) => workload),
+      };
+    },
   }),
   /**
    * Sets the replicas. A `tag` stores the previous count on the object for `recover`; null removes

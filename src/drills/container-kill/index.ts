@@ -64,6 +64,12 @@ export const containerKill = defineDrill({
         .describe(
           `Instead of namespace and pod: one pod of each of these workloads behind a Service. ${SELECTION_HELP}`,
         ),
+      includeWorkers: z
+        .boolean()
+        .optional()
+        .describe(
+          "With workloads: also those without a Service, if the kubelet would restart their container promptly. Off by default.",
+        ),
       container: z
         .string()
         .min(1)
@@ -163,13 +169,18 @@ function proveReplaced(victim: Victim, was: Seen, is: Seen): Proof {
   const what = containerName(victim);
   if (is.ids.includes(victim.id)) return unproved(say`${what} still runs (${shortId(victim.id)})`);
   const [newId] = is.ids;
-  if (newId === undefined) return unproved(say`${what} has exited and has not restarted`);
+  const hasRestarted = (is.restarts ?? 0) > (was.restarts ?? Infinity);
+  if (newId === undefined && !hasRestarted)
+    return unproved(say`${what} has exited and has not restarted`);
   if (!was.ids.includes(victim.id))
     return unproved(say`${what} was already replaced before the fault, so nothing changed`);
   if (is.restarts === null || was.restarts === null || is.restarts <= was.restarts)
     return unproved(
       say`${what} was replaced, but its pod still reports ${is.restarts === null ? say`no{@count}` : String(is.restarts)} restarts`,
     );
+  // A container that crashes at its start may never be seen running.
+  if (newId === undefined)
+    return { proved: true, ...recordField("because", say`${what} restarted and exited again`) };
   return {
     proved: true,
     ...recordField(

@@ -1,4 +1,5 @@
 // Picks the containers to kill: one by its pod, or one of each workload of an application.
+import { countRestarts } from "../../core/application/pod-life.ts";
 import {
   type AppWorkload,
   findServingContainer,
@@ -21,6 +22,7 @@ export interface Wanted {
   readonly pod?: string | undefined;
   readonly selector?: string | undefined;
   readonly workloads?: string | undefined;
+  readonly includeWorkers?: boolean | undefined;
   readonly container?: string | undefined;
 }
 
@@ -33,7 +35,12 @@ interface Place {
   readonly namespace: string;
   readonly pod: string;
   readonly container: string | undefined;
+  /** A worker's container that doesn't run is skipped. */
+  readonly isWorker?: boolean;
 }
+
+/** After more restarts, the kubelet's back-off may outlast the wait for the next one. */
+const MAX_WORKER_RESTARTS = 3;
 
 export async function pickVictims(
   context: ReadContext,
@@ -44,7 +51,13 @@ export async function pickVictims(
     context,
     places.map(({ node }) => node),
   );
-  return places.map((place) => findContainer(place, running));
+  const victims = places.flatMap((place) => findContainer(place, running) ?? []);
+  if (victims.length > 0) return victims;
+  throw createError(
+    "NOTHING_PICKED",
+    say`none of these workloads has a container that the kubelet would restart promptly`,
+    say`choose other workloads`,
+  );
 }
 
 /** Asks each node once. */
@@ -73,21 +86,21 @@ async function pickPlaces(context: ReadContext, wanted: Wanted): Promise<readonl
     const { node, name } = await pickPod(context, namespace, pod, selector);
     return [{ node, namespace, pod: name, container }];
   }
-  const found = await readApplication(requireKube(context), workloads, context.signal);
+  const found = await readApplication(requireKube(context), workloads, context.signal, wanted);
   return found.flatMap((workload) =>
     pickRestedPod(workload, context).map(({ metadata, spec }) => ({
       node: spec?.nodeName ?? "",
       namespace: metadata.namespace ?? "",
       pod: metadata.name,
       container: container ?? findServingContainer(workload).container.name,
+      isWorker: workload.services.length === 0,
     })),
   );
 }
 
 /** The kubelet delays the restart of a container that has died before. */
-function pickRestedPod({ pods }: AppWorkload, { random }: ReadContext): readonly Pod[] {
-  const countRestarts = ({ status }: Pod): number =>
-    (status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
+function pickRestedPod(workload: AppWorkload, { random }: ReadContext): readonly Pod[] {
+  const pods = workload.pods.filter((pod) => workload.services.length > 0 || restartsPromptly(pod));
   const fewest = Math.min(...pods.map(countRestarts));
   return sample(
     pods.filter((pod) => countRestarts(pod) === fewest),
@@ -96,13 +109,19 @@ function pickRestedPod({ pods }: AppWorkload, { random }: ReadContext): readonly
   );
 }
 
-function findContainer(place: Place, running: readonly Victim[]): Victim {
+function restartsPromptly(pod: Pod): boolean {
+  return (
+    (pod.spec?.restartPolicy ?? "Always") === "Always" && countRestarts(pod) <= MAX_WORKER_RESTARTS
+  );
+}
+
+function findContainer(place: Place, running: readonly Victim[]): Victim | undefined {
   const { node, namespace, container } = place;
   const mine = running.filter((each) => each.namespace === namespace && each.pod === place.pod);
   const [victim] = mine
     .filter((each) => container === undefined || each.container === container)
     .toSorted((a, b) => compareText(a.container, b.container));
-  if (victim !== undefined) return victim;
+  if (victim !== undefined || place.isWorker === true) return victim;
   const pod = `${namespace}/${place.pod}`;
   const names = mine.map((each) => each.container);
   throw createError(

@@ -1,6 +1,8 @@
 // Restarts workloads as `kubectl rollout restart` does, and waits until their old pods are gone.
 
 import { retryingCall } from "../../clients/kube/retry.ts";
+import { isLive } from "../../core/application/pod-life.ts";
+import { type CrashTracker, trackCrashes } from "../../core/application/track-crashes.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import {
   findCondition,
@@ -11,16 +13,24 @@ import {
   type Workload,
 } from "../../core/kube/objects.ts";
 import { podOwnerName } from "../../core/kube/pod-owner.ts";
-import { isRolledOut } from "../../core/kube/rollout.ts";
+import { findRolloutBlocker, isRolledOut } from "../../core/kube/rollout.ts";
+import { readWorkloadStatus } from "../../core/kube/workload-status.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import type { RestartEvidence, UnfinishedRollout } from "../../core/operations/workloads.ts";
+import {
+  type RestartEvidence,
+  restartedName,
+  type UnfinishedRollout,
+} from "../../core/operations/workloads.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import { say } from "../../text/say.ts";
 import { monoMs, wallNow } from "../../util/clock.ts";
+import { deferred } from "../../util/deferred.ts";
+import { groupBy } from "../../util/group-by.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
 import { pollAtLeastOnce } from "../../util/poll.ts";
 
 type RestartOp = OpOf<"kube.restart">;
+type Restarted = RestartOp["workloads"][number];
 
 const RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 /** More rollouts at once would starve a small machine, and requests would time out for that. */
@@ -28,69 +38,137 @@ const MAX_AT_ONCE = 4;
 const POLL_MS = 250;
 /** Old pods that are still stopping free their room well within this time. */
 const UNSCHEDULABLE_MS = 15_000;
+/** A slow worker must not use up the time of the workloads behind it. */
+const WORKER_TURN_MS = 30_000;
 
+interface Restart {
+  readonly op: RestartOp;
+  readonly kube: KubeClient;
+  readonly signal: AbortSignal;
+  readonly untilMs: number;
+  readonly crashes: CrashTracker;
+  /** The last time that any workload had a stopping pod, whose room a new pod may need. */
+  stoppingAtMs: number;
+}
+
+/** Stores go last, because a client that never reconnects would be cured by its own restart. */
 export async function restartWorkloads(
   op: RestartOp,
   kube: KubeClient,
-  signal: AbortSignal,
+  stopped: AbortSignal,
 ): Promise<RestartEvidence> {
-  const untilMs = monoMs() + op.timeoutMs;
-  const results = await mapAtOnce(op.workloads, MAX_AT_ONCE, (workload) =>
-    restartOne(workload, untilMs, kube, signal),
-  );
+  const failed = new AbortController();
+  const signal = AbortSignal.any([stopped, failed.signal]);
+  const restart = {
+    op,
+    kube,
+    signal,
+    untilMs: monoMs() + op.timeoutMs,
+    crashes: trackCrashes(),
+    stoppingAtMs: 0,
+  };
+  const rollouts: Promise<UnfinishedRollout | null>[] = [];
+  const takeTurn = async (workload: Restarted): Promise<void> => {
+    if (signal.aborted) return;
+    const turn = deferred<void>();
+    const rollout = restartOne(workload, restart, turn.resolve).catch((error: unknown) => {
+      failed.abort(error);
+      return null;
+    });
+    rollouts.push(rollout);
+    await Promise.race([turn.promise, rollout]);
+  };
+  const byPart = groupBy(op.workloads, ({ part }) => part ?? "server");
+  for (const wave of [["server", "worker"], ["store"]] as const)
+    await mapAtOnce(
+      wave.flatMap((part) => byPart.get(part) ?? []),
+      MAX_AT_ONCE,
+      takeTurn,
+    );
+  const results = await Promise.all(rollouts);
+  signal.throwIfAborted();
   return { unfinished: results.filter((result) => result !== null) };
 }
 
+/** Calls `endTurn` once the next rollout may begin: pods that only stop or back off need no CPU. */
 async function restartOne(
-  { resource, namespace, name }: RestartOp["workloads"][number],
-  untilMs: number,
-  kube: KubeClient,
-  signal: AbortSignal,
+  restarted: Restarted,
+  restart: Restart,
+  endTurn: () => void,
 ): Promise<UnfinishedRollout | null> {
-  const workload = `${namespace}/${name}`;
-  if (monoMs() > untilMs) return { workload, reason: "unstarted", message: "" };
+  const { op, kube, signal, untilMs, crashes } = restart;
+  const { resource, namespace, name, part } = restarted;
+  const workload = restartedName(restarted);
+  const startedMs = monoMs();
+  if (startedMs > untilMs) return { workload, reason: "unstarted", message: "" };
   const stamp = wallNow().toISOString();
   const template = { metadata: { annotations: { [RESTARTED_AT]: stamp } } };
   // The same stamp twice starts only one rollout.
   await retryingCall(say`restarting ${workload}`, signal, (limit) =>
     kube.patch(resource, name, { spec: { template } }, { namespace }, limit),
   );
+  // No pods at first, so that none that the first read finds counts as started long ago.
+  crashes.update(workload, [], 0, startedMs);
+  const isNew = ({ metadata }: Pod): boolean => metadata.annotations?.[RESTARTED_AT] === stamp;
+  const isTurnOver = (): boolean =>
+    (part === "worker" && monoMs() - startedMs > WORKER_TURN_MS) ||
+    crashes.listLives(workload).some((life) => life.crashes > 1);
   let placeableAtMs = monoMs();
   return pollAtLeastOnce(
     async () => {
-      const [object, { items }] = await retryRead(
-        () =>
-          Promise.all([
-            kube.get<Workload>(resource, name, { namespace }, signal),
-            kube.list<Pod>("pods", { namespace }, signal),
-          ]),
-        signal,
-        untilMs - monoMs(),
-      );
-      const pods = items.filter((pod) => isLivePodOf(pod, object));
-      const isNew = ({ metadata }: Pod): boolean => metadata.annotations?.[RESTARTED_AT] === stamp;
-      if (object !== null && isRolledOut({ kind: resource, object }) && pods.every(isNew))
-        return null;
-      const unplaced = pods
-        .map((pod) => findCondition(pod, "PodScheduled"))
-        .find((condition) => condition?.status === "False");
-      const isStopping = pods.some(({ metadata }) => metadata.deletionTimestamp !== undefined);
-      if (unplaced === undefined || isStopping) placeableAtMs = monoMs();
-      if (monoMs() - placeableAtMs > UNSCHEDULABLE_MS)
-        return { workload, reason: "unschedulable", message: unplaced?.message ?? "" };
+      const { pods, desired, isComplete, blocker } = await readRollout(restarted, restart);
+      crashes.update(workload, pods, desired, monoMs());
+      const isReplaced = isComplete && pods.filter(isLive).every(isNew);
+      if (isReplaced && (part === "worker" || pods.every(isNew))) return null;
+      if (isReplaced || isTurnOver()) endTurn();
+      if (op.endsAtCrashLoop === true && crashes.isCrashLooping(workload, monoMs()))
+        return { workload, reason: "crashing", message: "" };
+      if (!pods.every(isLive)) restart.stoppingAtMs = monoMs();
+      if (blocker === undefined) placeableAtMs = monoMs();
+      else if (monoMs() - Math.max(placeableAtMs, restart.stoppingAtMs) > UNSCHEDULABLE_MS)
+        return { workload, reason: "unschedulable", message: blocker };
       if (monoMs() <= untilMs) return undefined;
       const isUnready = pods.some((pod) => isNew(pod) && !isPodHealthy(pod));
-      return { workload, reason: isUnready && !isStopping ? "unready" : "slow", message: "" };
+      return {
+        workload,
+        reason: isUnready && pods.every(isLive) ? "unready" : "slow",
+        message: "",
+      };
     },
     { everyMs: POLL_MS, signal },
   );
 }
 
+async function readRollout(
+  { resource, namespace, name, part }: Restarted,
+  { kube, signal, untilMs }: Restart,
+) {
+  const [object, { items }] = await retryRead(
+    () =>
+      Promise.all([
+        kube.get<Workload>(resource, name, { namespace }, signal),
+        kube.list<Pod>("pods", { namespace }, signal),
+      ]),
+    signal,
+    untilMs - monoMs(),
+  );
+  if (object === null) return { pods: [], desired: 0, isComplete: false, blocker: undefined };
+  const pods = items.filter((pod) => isLivePodOf(pod, object));
+  // A quota may have room once other rollouts have ended, which is worth the wait for a server.
+  const mayGetRoom = part !== "worker" && findCondition(object, "ReplicaFailure") !== undefined;
+  return {
+    pods,
+    desired: readWorkloadStatus(resource, object).desired,
+    isComplete: isRolledOut({ kind: resource, object }),
+    blocker: mayGetRoom ? undefined : findRolloutBlocker(object, pods),
+  };
+}
+
 /** A selector may also match the pods of a chart's Jobs, which no rollout replaces. */
-function isLivePodOf(pod: Pod, workload: Workload | null): boolean {
+function isLivePodOf(pod: Pod, workload: Workload): boolean {
   return (
-    selectorMatches(workload?.spec?.selector, pod.metadata.labels) &&
-    podOwnerName(pod) === (workload && objectName(workload)) &&
+    selectorMatches(workload.spec?.selector, pod.metadata.labels) &&
+    podOwnerName(pod) === objectName(workload) &&
     pod.status?.phase !== "Failed" &&
     pod.status?.phase !== "Succeeded"
   );

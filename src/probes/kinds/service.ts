@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { SELECTION_HELP, selectionField } from "../../core/application/selection.ts";
-import { READ_APPLICATION } from "../../core/application/workloads.ts";
+import { READ_APPLICATION, WATCH_APPLICATION } from "../../core/application/workloads.ts";
 import { type Permission, PROBES_NAMESPACE } from "../../core/kube/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { SERVICE_PROBE } from "../../core/records/customers.ts";
@@ -188,7 +188,7 @@ export const service: ProbeKind = defineProbe({
     return [
       ...(params.url === "" ? find : []),
       ...(params.workloads === undefined ? [] : [...READ_APPLICATION, ...READ_SETTINGS]),
-      ...(params.others === true ? READ_ROUTES : []),
+      ...(params.others === true ? [...READ_ROUTES, ...WATCH_APPLICATION] : []),
       ...secretPermissions(raw),
       ...(params.labels === undefined
         ? []

@@ -32,6 +32,8 @@ export interface Patience {
   /** The time left for a recovery. Null if the run was cut short, so pods may just be starting. */
   readonly leftMs: () => number | null;
   readonly isAccepted?: boolean;
+  /** The run has already watched it stay down, so one read is enough. */
+  readonly isConfirmed?: boolean;
   /** Ends the wait with what the last read found. */
   readonly giveUp?: AbortSignal;
 }
@@ -100,14 +102,14 @@ function markVictims(baseline: Baseline, faults: readonly StepIntent[]): Baselin
 async function awaitReturn(
   kube: KubeClient,
   baseline: Baseline,
-  { leftMs, giveUp }: Patience,
+  { leftMs, isConfirmed = false, giveUp }: Patience,
 ): Promise<readonly Down[]> {
   const startedMs = monoMs();
   let down: readonly Down[] | undefined;
   return poll(
     async () => {
       const isOver = monoMs() - startedMs >= CONFIRM_MS && (leftMs() ?? 0) <= 0;
-      const isLast = isOver || giveUp?.aborted === true;
+      const isLast = isOver || isConfirmed || giveUp?.aborted === true;
       using limit = deadline(say`recovery`, READ_WITHIN_MS, giveUp);
       try {
         const suspects: Baseline["working"] = down?.map(({ was }) => was) ?? baseline.working;

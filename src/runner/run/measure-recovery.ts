@@ -10,6 +10,7 @@ import type { RunOptions } from "../run-options.ts";
 import { ABORTED_WAIT_MS, listExcusedProbes, settleDown } from "../settle.ts";
 import type { StepContext } from "../steps/context.ts";
 import type { StopConditions } from "../watch/stop-conditions.ts";
+import type { RunHooks } from "./observer.ts";
 import { withGrace } from "./with-grace.ts";
 
 /** The time that each wait still gets after a stop. */
@@ -19,6 +20,7 @@ interface MethodEnd {
   readonly endedEarly: boolean;
   readonly broken: boolean;
   readonly baseline: Baseline | null;
+  readonly hooks: readonly RunHooks[];
 }
 
 /** After the undo: waits for recovery, stops the probes, and checks the steady state and data. */
@@ -26,20 +28,25 @@ export async function measureRecovery(
   options: RunOptions,
   context: StepContext,
   measure: Measuring,
-  { endedEarly, broken, baseline }: MethodEnd,
+  { endedEarly, broken, baseline, hooks }: MethodEnd,
   { signal, byUser }: Pick<StopConditions, "signal" | "byUser">,
 ): Promise<void> {
   const { playbook, watch, journal } = context;
   const settledByMs = journal.nowMs() + playbook.after.recoverWithinMs + playbook.after.soakMs;
   using deadlock = watchDeadlock(context.target.kube, baseline);
-  const hopeless = deadlock.signal;
   const isCutShort = (): boolean => endedEarly || broken || byUser.aborted;
+  using recovery = isCutShort()
+    ? undefined
+    : hooks.find((each) => each.watchRecovery)?.watchRecovery?.(context);
+  const hopeless = AbortSignal.any([deadlock.signal, recovery?.hopeless ?? deadlock.signal]);
   // Lost writes can be counted only once etcd is back, and a real cluster's state is worth a wait.
   const mayHurry = measure.sentinel === null && context.target.environment === "disposable";
   const graceMs = mayHurry ? HURRIED_MS : ABORTED_WAIT_MS;
   const settling = { playbook, watch, live: measure.live, journal, hopeless };
   if (!isCutShort())
-    await withGrace(byUser, 0, (giveUp) => settleDown({ ...settling, aborted: false }, giveUp));
+    await withGrace(byUser, 0, (giveUp) =>
+      settleDown({ ...settling, aborted: false, findMissing: recovery?.findMissing }, giveUp),
+    );
   if (isCutShort())
     await withGrace(byUser, graceMs, (giveUp) =>
       settleDown({ ...settling, aborted: true }, giveUp),
@@ -61,7 +68,9 @@ export async function measureRecovery(
     if (isCutShort()) return null;
     return isAccepted || hopeless.aborted || signal.aborted ? 0 : settledByMs - journal.nowMs();
   };
+  await recovery?.finish(journal.nowMs() + (leftMs() ?? 0), signal);
+  const isConfirmed = recovery?.hopeless.aborted === true;
   await withGrace(byUser, graceMs, (giveUp) =>
-    reportStillDown(context, { leftMs, isAccepted, giveUp }),
+    reportStillDown(context, { leftMs, isAccepted, isConfirmed, giveUp }),
   );
 }

@@ -5,6 +5,7 @@ import type { SiteObserver } from "../../core/sites/context.ts";
 import type { Journal } from "../../journal/journal.ts";
 import type { Destinations } from "../../probes/service/find.ts";
 import type { Placement } from "../../probes/service/place.ts";
+import type { Message } from "../../text/say.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
 import type { MeasuringOptions } from "../measuring/measuring.ts";
 import type { RunOptions } from "../run-options.ts";
@@ -43,16 +44,30 @@ export interface RunHooks {
   readonly referee?: (
     run: Pick<StepContext, "playbook" | "target" | "open">,
   ) => Promise<RunReferee>;
+  /** The probes have started. */
+  readonly beforeBaseline?: (instruments: ResourceStack) => Promise<void>;
   /** Finds the earlier result that a step's proof compares with. */
   readonly findHistory?: StepContext["findHistory"];
   /** Whether an inconclusive proof is final, so that the step stops polling. */
   readonly isFinalProof?: StepContext["isFinalProof"];
+  /** Called after the undo, unless the run was cut short. A run has at most one such watch. */
+  readonly watchRecovery?: (context: StepContext) => RecoveryWatch | undefined;
   /** The recovery is measured. Not called if the run ended early or its target is gone. */
   readonly afterRecovery?: () => Promise<void>;
   /** Called however the run ended, while it still holds its claim on the cluster. */
   readonly afterCleanUp?: () => Promise<unknown>;
   /** The last chance to journal. Stop conditions have ended, so `signal` is the user's. */
   readonly beforeVerdict?: (signal: AbortSignal) => Promise<void>;
+}
+
+/** A feature's say in how long a run waits for its recovery. */
+export interface RecoveryWatch extends Disposable {
+  /** Null if there is nothing to wait for. */
+  readonly findMissing: () => Message | null;
+  /** Aborts, with the reason, once what is still down has been so for long enough to judge it. */
+  readonly hopeless: AbortSignal;
+  /** Journals its result. It may wait until `untilMs`, by the journal's clock. */
+  readonly finish: (untilMs: number, signal: AbortSignal) => Promise<void>;
 }
 
 /** Keeps a run on several clusters safe. */

@@ -28,6 +28,10 @@ function initialState() {
     rotation: [] as string[],
     /** Containers that have finished starting. */
     started: new Set<string>(),
+    /** Containers that will crash, or have. */
+    doomed: new Set<string>(),
+    /** Containers that have lost their dependency for good. */
+    cutOff: new Set<string>(),
     /** When each silent kubelet last renewed its lease. */
     lastRenewals: new Map<string, number>(),
     failsLiveness: false,

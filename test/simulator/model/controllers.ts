@@ -23,8 +23,10 @@ import { isDropped, podAddress } from "../../support/fake-machines.ts";
 import { admitPod } from "./admission.ts";
 import type { Cluster } from "./cluster.ts";
 import { hasAlarm } from "./etcd.ts";
+import { actOutHabit, containerKey, findHabit } from "./habits.ts";
 import { isApplication, isMissing, probeLiveness } from "./needs.ts";
 import { noteHeardKubelets } from "./node-leases.ts";
+import { isOutdated, readAnnotations, rollOut } from "./rollout.ts";
 
 export const LEADER_ROLES = ["controller-manager", "scheduler"] as const;
 type LeaderRole = (typeof LEADER_ROLES)[number];
@@ -172,13 +174,15 @@ function setPodReady(cluster: Cluster, pod: Pod, isReady: boolean): void {
 }
 
 function runKubelet(cluster: Cluster, node: Node): void {
-  const { kube, machines, state, traits, hasLasted } = cluster;
+  const { kube, state, traits, hasLasted } = cluster;
   if (!isNodeReady(node)) setNodeReady(cluster, node, true);
   for (const pod of listPodsOn(cluster, node)) {
-    const { namespace, name, uid = "", deletionTimestamp } = pod.metadata;
-    const container = `${uid} starts for time ${machines.containers.get(uid) ?? 0}`;
+    const { namespace, name, deletionTimestamp } = pod.metadata;
+    if (deletionTimestamp === undefined && actOutHabit(cluster, pod)) continue;
+    const container = containerKey(cluster, pod);
+    const { startMs = traits.podStartMs } = findHabit(cluster, pod);
     const isStarting = !state.started.has(container) && !isMissing(cluster, traits.startNeeds);
-    if (isStarting && hasLasted(container, traits.podStartMs)) state.started.add(container);
+    if (isStarting && hasLasted(container, startMs)) state.started.add(container);
     const failsReadiness = isApplication(pod) && isMissing(cluster, traits.readinessNeeds);
     if (deletionTimestamp === undefined)
       setPodReady(cluster, pod, state.started.has(container) && !failsReadiness);
@@ -250,6 +254,7 @@ function scale(cluster: Cluster, kind: "deployments" | "statefulsets", workload:
   const { kube, plane } = cluster;
   const { namespace = "", name, generation } = workload.metadata;
   const { replicas = 1, selector } = workload.spec ?? {};
+  rollOut(cluster, workload, selectPods(cluster, namespace, selector));
   const pods = selectPods(cluster, namespace, selector);
   const create = (podName: string, ownerKind: string, spec: object) => {
     if (!admitPod(cluster, ownerKind, namespace, name)) return;
@@ -260,6 +265,7 @@ function scale(cluster: Cluster, kind: "deployments" | "statefulsets", workload:
       namespace,
       name: podName,
       labels: selector?.matchLabels ?? {},
+      ...readAnnotations(workload),
       ownerReferences,
     };
     kube.put("pods", { metadata, spec, status: { phase: "Pending" } } as Pod);
@@ -277,7 +283,11 @@ function scale(cluster: Cluster, kind: "deployments" | "statefulsets", workload:
       });
   }
   update(cluster, kind, workload, {
-    status: { observedGeneration: generation, availableReplicas: pods.filter(isPodHealthy).length },
+    status: {
+      observedGeneration: generation,
+      availableReplicas: pods.filter(isPodHealthy).length,
+      updatedReplicas: replicas - live.filter((pod) => isOutdated(pod, workload)).length,
+    },
   });
 }
 

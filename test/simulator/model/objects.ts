@@ -83,6 +83,11 @@ export function addCart(
   } as KubeObject);
 }
 
+/** A single pod without a Service. */
+export function addWorker({ kube }: Cluster, name = "worker"): void {
+  kube.put("deployments", workload("demo", name, { app: name }, 1));
+}
+
 export function forbidDisruptions({ kube }: Cluster): void {
   for (const budget of kube.all<PodDisruptionBudget>("poddisruptionbudgets"))
     kube.put("poddisruptionbudgets", {

@@ -18,7 +18,6 @@ import type { Cluster } from "./cluster.ts";
 import { isKubeletHeard } from "./controllers.ts";
 import { damageData, markData, salvageData } from "./damage.ts";
 import { awaitElection, dropUnsynced, isElecting, noteElection, USUAL_SYNC_MS } from "./etcd.ts";
-import { rollOut } from "./rollout.ts";
 
 const OPERATION_MS = 50;
 const PERSON_MS = 10_000;
@@ -38,6 +37,7 @@ const REAL_OPERATIONS: ReadonlySet<string> = new Set<KubeOp["op"]>([
   "kube.openUnanswered",
   "kube.openWebhooks",
   "kube.removeWebhook",
+  "kube.restart",
   "kube.scale",
   "wait.apiReady",
 ]);
@@ -111,10 +111,6 @@ const TIMED: {
     // The exit codes of `systemctl is-active`, which the shipped playbook checks.
     machineUp(cluster, op.node).commands.set(op.tag, { before: 0, now: 3, wasSeen: false });
     return evidence;
-  },
-  "kube.restart": async (op, { cluster, signal }) => {
-    for (const workload of op.workloads) await rollOut(workload, cluster, signal);
-    return { unfinished: [] };
   },
   "kube.rebuildFromGit": (op, { cluster }) => {
     for (const { resource, object } of [...cluster.plane.kept.values()].flat())

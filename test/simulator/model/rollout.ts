@@ -1,22 +1,26 @@
 // A rollout, which replaces one pod at a time unless the strategy is Recreate.
-import { isPodHealthy, type Workload } from "../../../src/core/kube/objects.ts";
-import type { OpOf } from "../../../src/core/operations/index.ts";
-import { sleep } from "../../../src/util/clock.ts";
+import {
+  isPodHealthy,
+  type KubeMeta,
+  type Pod,
+  type Workload,
+} from "../../../src/core/kube/objects.ts";
 import type { Cluster } from "./cluster.ts";
-import { selectPods } from "./controllers.ts";
 
-export async function rollOut(
-  { resource, namespace, name }: OpOf<"kube.restart">["workloads"][number],
-  cluster: Cluster,
-  signal: AbortSignal,
-): Promise<void> {
-  const { kube } = cluster;
-  const { spec } =
-    kube.all<Workload>(resource).find(({ metadata }) => metadata.name === name) ?? {};
-  const listPods = () => selectPods(cluster, namespace, spec?.selector);
-  const old = listPods();
-  for (const batch of spec?.strategy?.type === "Recreate" ? [old] : old.map((pod) => [pod])) {
-    for (const { metadata } of batch) kube.drop("pods", namespace, metadata.name);
-    while (listPods().filter(isPodHealthy).length < old.length) await sleep(200, signal);
-  }
+export function readAnnotations({ spec }: Workload): Pick<KubeMeta, "annotations"> {
+  const { annotations } = (spec?.template?.metadata ?? {}) as Partial<KubeMeta>;
+  return annotations === undefined ? {} : { annotations };
+}
+
+export function isOutdated({ metadata }: Pod, workload: Workload): boolean {
+  const { annotations = {} } = readAnnotations(workload);
+  return Object.entries(annotations).some(([key, value]) => metadata.annotations?.[key] !== value);
+}
+
+export function rollOut({ kube }: Cluster, workload: Workload, pods: readonly Pod[]): void {
+  const { replicas = 1, strategy } = workload.spec ?? {};
+  if (pods.filter(isPodHealthy).length < replicas) return;
+  const old = pods.filter((pod) => isOutdated(pod, workload));
+  for (const { metadata } of strategy?.type === "Recreate" ? old : old.slice(0, 1))
+    kube.drop("pods", metadata.namespace, metadata.name);
 }

@@ -19,6 +19,7 @@ import { findRunningPod } from "./api.ts";
 import type { Cluster } from "./cluster.ts";
 import { hasLeader, LEADER_ROLES, listSchedulableNodes, selectPods } from "./controllers.ts";
 import { askMember } from "./etcd.ts";
+import { answersWithErrors } from "./habits.ts";
 import { isMissing } from "./needs.ts";
 import { isCutOff, type SiteName } from "./sites.ts";
 import type { World } from "./world.ts";
@@ -153,7 +154,9 @@ function askService({ cluster, params, n }: Asking): SampleCode {
     .all<Service>("services")
     .find(({ metadata }) => String(params["url"]).includes(`//${metadata.name}.demo`));
   const pods = listReady("demo", asked?.spec?.selector ?? { app: "web" });
-  const machine = cluster.machines.all.get(pods[n % pods.length]?.spec?.nodeName ?? "");
+  const pod = pods[n % pods.length];
+  if (pod !== undefined && answersWithErrors(cluster, pod)) return SAMPLE.status503;
+  const machine = cluster.machines.all.get(pod?.spec?.nodeName ?? "");
   if (machine === undefined) return SAMPLE.refused;
   const isCut = isDropped(cluster.machines, String(params["node"]), machine.name, 80);
   return okIf(machine.power === "running" && machine.routed && !isCut, SAMPLE.deadline);

@@ -3,6 +3,15 @@
 /** A provider is whatever `dependency.cut` cuts off: a database, a registry, a login service. */
 export type Need = "nothing" | "api" | "provider";
 
+export interface Habit {
+  readonly startMs?: number;
+  /** Every container that starts from now on crashes after this long. */
+  readonly crashesAfterMs?: number;
+  /** The app that it depends on. It answers with errors while that has no ready pod. */
+  readonly needs?: string;
+  readonly without?: "exits" | "never-reconnects";
+}
+
 /** The defaults of etcd and Kubernetes, where they have one. */
 export const HEALTHY = {
   /** An election takes one to two of these. */
@@ -33,6 +42,8 @@ export const HEALTHY = {
   /** Until pods leave a lost node. The shipped limits assume less than Kubernetes' 5 min. */
   tolerationMs: 30_000,
   podStartMs: 2000,
+  /** By the label `app`. */
+  habits: {} as Readonly<Record<string, Habit>>,
   /** What any new container needs. */
   startNeeds: "nothing" as Need,
   /** What the application needs to pass its probes, and to answer customers. */

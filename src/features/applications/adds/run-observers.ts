@@ -1,7 +1,9 @@
 import type { ObserveRun } from "../../../runner/run/observer.ts";
 import { describeWatched } from "../runner/describe-watched.ts";
+import { observeReplicas } from "../runner/replicas/observe-replicas.ts";
 
 export const runObservers: readonly ObserveRun[] = [
+  observeReplicas,
   () => ({
     start: ({ journal }) => ({
       onPlaced: ({ watched }, placement) => {

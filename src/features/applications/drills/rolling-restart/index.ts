@@ -10,7 +10,12 @@ import { createError } from "../../../../core/errors.ts";
 import { duration } from "../../../../core/fields.ts";
 import { objectName, type Pod } from "../../../../core/kube/objects.ts";
 import { opPermissions } from "../../../../core/operations/index.ts";
-import { listUnfinished, type UnfinishedRollout } from "../../../../core/operations/workloads.ts";
+import {
+  isStuck,
+  listUnfinished,
+  restartedName,
+  type UnfinishedRollout,
+} from "../../../../core/operations/workloads.ts";
 import { recordField } from "../../../../core/records/recorded.ts";
 import { asFingerprint } from "../../../../drills/shared/as-fingerprint.ts";
 import { LIST_WITHIN_MS, requireKube } from "../../../../drills/shared/kube/kube.ts";
@@ -18,6 +23,7 @@ import { unproved } from "../../../../drills/shared/unproved.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { counted, say } from "../../../../text/say.ts";
 import { formatDuration } from "../../../../util/duration.ts";
+import { isStore } from "./is-store.ts";
 
 type Fingerprint = { readonly oldPods: readonly string[] };
 
@@ -35,6 +41,12 @@ export const rollingRestart = defineDrill({
     workloads: selectionField()
       .default("all")
       .describe(`Which of the workloads behind a Service: ${SELECTION_HELP}`),
+    includeWorkers: z
+      .boolean()
+      .optional()
+      .describe(
+        "Also restart workloads without a Service, restart databases after their clients, and stop waiting for pods that keep crashing. Off by default.",
+      ),
     timeout: duration().prefault("5m").describe("Time limit for all rollouts together."),
   }),
   effect: "Each workload has all of its replicas, and none of its old pods exists any more.",
@@ -49,7 +61,12 @@ export const rollingRestart = defineDrill({
         say`rolling-restart runs only on disposable clusters, because a rollout that gets stuck can't be undone`,
         say`deploy the application to one: --target kind --deploy PATH`,
       );
-    const found = await readApplication(requireKube(context), params.workloads, context.signal);
+    const found = await readApplication(
+      requireKube(context),
+      params.workloads,
+      context.signal,
+      params,
+    );
     const restartable = found.filter(canRestart);
     if (restartable.length === 0)
       throw createError(
@@ -58,15 +75,28 @@ export const rollingRestart = defineDrill({
         say`choose workloads that are not paused, and whose update strategy replaces all pods`,
       );
     return {
-      workloads: restartable.flatMap(({ controller }) => {
+      workloads: restartable.flatMap((workload) => {
+        const { controller } = workload;
         const { namespace = "", name = "" } = controller?.object.metadata ?? {};
-        return controller === undefined ? [] : [{ resource: controller.kind, namespace, name }];
+        if (controller === undefined) return [];
+        const part = params.includeWorkers === true ? findPart(workload) : undefined;
+        const alias = workload.name !== objectName(controller.object) && { alias: workload.name };
+        return [{ resource: controller.kind, namespace, name, ...alias, ...(part && { part }) }];
       }),
-      uids: restartable.flatMap(({ pods }) => pods.map(({ metadata }) => metadata.uid ?? "")),
+      uids: restartable
+        .filter((each) => findPart(each) !== "worker")
+        .flatMap(({ pods }) => pods.map(({ metadata }) => metadata.uid ?? "")),
     };
   },
-  plan: ({ workloads }, { timeout }) => ({
-    breaks: [{ op: "kube.restart", workloads, timeoutMs: timeout }],
+  plan: ({ workloads }, { timeout, includeWorkers }) => ({
+    breaks: [
+      {
+        op: "kube.restart",
+        workloads,
+        timeoutMs: timeout,
+        ...(includeWorkers === true && { endsAtCrashLoop: true }),
+      },
+    ],
     recovers: [],
     undo: [],
     cleanup: [],
@@ -80,12 +110,15 @@ export const rollingRestart = defineDrill({
     const running = old.filter(({ status }) => status?.phase === "Running");
     return { oldPods: running.map(objectName) };
   },
-  prove: (before, after, _state, [evidence = null], { timeout }) => {
+  prove: (before, after, { workloads }, [evidence = null], { timeout }) => {
     const unfinished = listUnfinished(evidence);
-    const worst = unfinished.find(({ reason }) => reason === "unready") ?? unfinished[0];
+    const workers = workloads.filter(({ part }) => part === "worker").map(restartedName);
+    const worst =
+      unfinished.find(isStuck) ?? unfinished.find(({ workload }) => !workers.includes(workload));
     if (worst !== undefined) return explainUnfinished(worst, timeout);
     const [was, is] = [asFingerprint<Fingerprint>(before), asFingerprint<Fingerprint>(after)];
     if (is.oldPods.length > 0) return unproved(say`still there: ${abbreviateList(is.oldPods, 5)}`);
+    if (workers.length === workloads.length) return proveWorkers(workers, unfinished, timeout);
     if (was.oldPods.length === 0) return unproved(say`no pod ran before the restart`);
     const because = say`replaced ${counted(was.oldPods.length, "pod")}: ${abbreviateList(was.oldPods, 5)}`;
     return { proved: true, ...recordField("because", because) };
@@ -99,9 +132,30 @@ function canRestart({ controller }: AppWorkload): boolean {
   return controller !== undefined && !paused && !keepsOldPods;
 }
 
-/** Only pods that stay unready are the application's fault. A small cluster is not. */
+function findPart(workload: AppWorkload): "worker" | "store" | undefined {
+  if (workload.services.length === 0) return "worker";
+  return isStore(workload) ? "store" : undefined;
+}
+
+/** Their old pods may still be stopping, but the operation saw their new ones ready. */
+function proveWorkers(
+  workers: readonly string[],
+  unfinished: readonly UnfinishedRollout[],
+  ms: number,
+): Proof {
+  const done = workers.filter((name) => !unfinished.some(({ workload }) => workload === name));
+  const [first] = unfinished;
+  if (done.length === 0 && first !== undefined) return explainUnfinished(first, ms);
+  return {
+    proved: true,
+    ...recordField("because", say`replaced the pods of ${abbreviateList(done, 5)}`),
+  };
+}
+
 function explainUnfinished({ workload, reason, message }: UnfinishedRollout, ms: number): Proof {
   const limit = formatDuration(ms);
+  if (reason === "crashing")
+    return { ...unproved(say`pods of ${workload} keep crashing`), failed: true };
   if (reason === "unready")
     return {
       ...unproved(say`the new pods of ${workload} did not become ready within ${limit}`),

@@ -1,0 +1,74 @@
+// Whether a workload's replicas are back and steady, and whether they are worth waiting for.
+import { countStopped, isLive, type PodLife } from "../../../../core/application/pod-life.ts";
+import { isPodHealthy, objectName } from "../../../../core/kube/objects.ts";
+import { findRolloutBlocker, isRolledOut } from "../../../../core/kube/rollout.ts";
+import type { FoundWorkload } from "../../../../core/kube/workload-status.ts";
+
+/** The time that a pod must stay ready. Without a readiness probe, it is ready between crashes. */
+const QUIET_MS = { probed: 1000, unprobed: 5000, crashed: 15_000, max: 60_000 };
+/** The time that a running pod gets to recover once all else is back. A liveness probe needs less. */
+export const STALLED_MS = 90_000;
+
+/**
+ * - `short`: it lacks a ready pod.
+ * - `stalled`: its pods run on, but none is ready any more.
+ * - `settling`: all are ready, but not for long enough, or its rollout goes on.
+ * - `unjudged`: it was broken before the fault, or nothing would bring its pods back.
+ */
+export type ReplicaState =
+  | "steady"
+  | "settling"
+  | "short"
+  | "stalled"
+  | "crash-looping"
+  | "unjudged"
+  | "unread";
+
+export interface Replicas {
+  readonly lives: readonly PodLife[];
+  readonly desired: number;
+  readonly controller: FoundWorkload | undefined;
+  /** Whether the pods that it loses are replaced. */
+  readonly isManaged: boolean;
+  /** Pods and nodes that the drill broke, which explains one crash. */
+  readonly victims: ReadonlySet<string>;
+}
+
+export function assessReplicas(replicas: Replicas, nowMs: number): ReplicaState {
+  const { desired, controller, isManaged, victims } = replicas;
+  const lives = replicas.lives.filter(({ pod }) => isLive(pod));
+  if (!isManaged && lives.length < desired) return "unjudged";
+  const ready = lives.filter(({ pod }) => isPodHealthy(pod));
+  if (ready.length < desired) {
+    const runsOn = lives.every(({ pod, hasBeenReady }) => hasBeenReady && countStopped(pod) === 0);
+    return ready.length === 0 && lives.length >= desired && runsOn ? "stalled" : "short";
+  }
+  if (ready.some((life) => nowMs - (life.readySinceMs ?? nowMs) < requiredQuietMs(life, victims)))
+    return "settling";
+  if (controller === undefined || isRolledOut(controller)) return "steady";
+  // A small cluster's lack of room for a surge pod says nothing about the workload.
+  if (
+    findRolloutBlocker(
+      controller.object,
+      replicas.lives.map(({ pod }) => pod),
+    ) !== undefined
+  )
+    return "steady";
+  const isStuck = lives.some(
+    ({ hasBeenReady, startedAtMs }) => !hasBeenReady && nowMs - startedAtMs > STALLED_MS,
+  );
+  return isStuck ? "unjudged" : "settling";
+}
+
+function requiredQuietMs(
+  { pod, crashes, lastCrashAtMs, failedStartAtMs }: PodLife,
+  victims: ReadonlySet<string>,
+): number {
+  const isVictim = victims.has(objectName(pod)) || victims.has(pod.spec?.nodeName ?? "");
+  if (crashes > Number(isVictim)) {
+    const livedMs = (lastCrashAtMs ?? 0) - failedStartAtMs;
+    return Math.min(QUIET_MS.max, QUIET_MS.crashed + (Number.isFinite(livedMs) ? livedMs : 0));
+  }
+  const isProbed = pod.spec?.containers?.some(({ readinessProbe }) => readinessProbe !== undefined);
+  return isProbed === true ? QUIET_MS.probed : QUIET_MS.unprobed;
+}

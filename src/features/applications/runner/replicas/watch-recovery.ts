@@ -1,0 +1,110 @@
+// Keeps a run waiting for its workloads' replicas, and ends the wait once it is pointless.
+
+import { createError } from "../../../../core/errors.ts";
+import type { Playbook } from "../../../../core/playbook.ts";
+import type { Journal } from "../../../../journal/journal.ts";
+import { appendIfPossible } from "../../../../runner/acts.ts";
+import type { RecoveryWatch } from "../../../../runner/run/observer.ts";
+import type { StepContext } from "../../../../runner/steps/context.ts";
+import { abbreviateList } from "../../../../text/lists.ts";
+import { type Message, say } from "../../../../text/say.ts";
+import { bestEffort } from "../../../../util/attempt.ts";
+import { every } from "../../../../util/clock.ts";
+import { formatDuration } from "../../../../util/duration.ts";
+import { waitWhile } from "../../../../util/poll.ts";
+import type { WorkloadSettled } from "../../core/records.ts";
+import { type ReplicaState, STALLED_MS } from "./assess-replicas.ts";
+import type { FollowedReplicas, ReplicaReading } from "./follow-replicas.ts";
+
+const CHECK_EVERY_MS = 250;
+/** Beside a crash loop, which fails the run anyway, other requests get only this long to recover. */
+const BESIDE_CRASH_LOOP_MS = 10_000;
+/** Requests of which only some fail succeed for a moment too. */
+const ANSWERING_MS = 5000;
+
+const STATUSES: Readonly<Record<ReplicaState, WorkloadSettled["status"]>> = {
+  steady: "steady",
+  "crash-looping": "crash-looping",
+  short: "missing",
+  stalled: "missing",
+  settling: "unknown",
+  unjudged: "unknown",
+  unread: "unknown",
+};
+
+type Run = Pick<StepContext, "playbook" | "live" | "journal">;
+
+export function watchRecovery(replicas: FollowedReplicas, run: Run): RecoveryWatch {
+  const { journal } = run;
+  const hopeless = new AbortController();
+  const listIn = (...states: readonly ReplicaState[]): readonly string[] =>
+    replicas.read().flatMap(({ workload, state }) => (states.includes(state) ? [workload] : []));
+  let hopefulAtMs = journal.nowMs();
+  const giveUp = (why: Message): void => hopeless.abort(createError("NOT_ACCOMPLISHED", why));
+  const timer = every(CHECK_EVERY_MS, () => {
+    const isRecovering = listIn("short", "settling", "unread").length > 0;
+    const down = [...new Set([...listIn("stalled"), ...listFailingRequests(run)])];
+    if (isRecovering || down.length === 0) hopefulAtMs = journal.nowMs();
+    if (isRecovering) return;
+    const downMs = journal.nowMs() - hopefulAtMs;
+    const looping = listIn("crash-looping");
+    if (looping.length > 0 && (down.length === 0 || downMs >= BESIDE_CRASH_LOOP_MS))
+      giveUp(say`pods of ${abbreviateList(looping)} keep crashing`);
+    else if (downMs >= patienceMs(run.playbook))
+      giveUp(
+        say`all pods have been running for ${formatDuration(patienceMs(run.playbook))}, but ${abbreviateList(down)} did not recover`,
+      );
+  });
+  const findMissing = (): Message | null => {
+    const awaited = listIn("short", "stalled", "settling", "crash-looping", "unread");
+    return awaited.length === 0
+      ? null
+      : say`the replicas of ${abbreviateList(awaited)} are not ready and steady`;
+  };
+  return {
+    hopeless: hopeless.signal,
+    findMissing,
+    finish: async (untilMs, signal) => {
+      if (!hopeless.signal.aborted) await replicas.refresh(signal);
+      const isOpen = (): boolean =>
+        !hopeless.signal.aborted && journal.nowMs() < untilMs && findMissing() !== null;
+      await bestEffort(waitWhile(isOpen, { everyMs: CHECK_EVERY_MS, signal }));
+      timer[Symbol.dispose]();
+      if (signal.aborted) return;
+      replicas.flush();
+      for (const reading of replicas.read()) noteSettled(journal, reading);
+    },
+    [Symbol.dispose]: () => timer[Symbol.dispose](),
+  };
+}
+
+export function noteSettled(journal: Journal, { state, ...counts }: ReplicaReading): void {
+  appendIfPossible(journal, {
+    type: "workload.settled",
+    data: { ...counts, status: STATUSES[state] },
+  });
+}
+
+/** By their subjects, such as "shop/web". */
+function listFailingRequests({ playbook, live, journal }: Run): readonly string[] {
+  const nowMs = journal.nowMs();
+  return playbook.probes
+    .filter(
+      ({ id, type }) =>
+        type === "service" && nowMs - (live.goodSinceMs(id, nowMs) ?? nowMs) < ANSWERING_MS,
+    )
+    .map(({ id }) => id.slice(id.indexOf("@") + 1));
+}
+
+/** Never less than an objective allows, so that giving up fails nothing that would meet it. */
+function patienceMs({ objectives, probes }: Playbook): number {
+  const everyMs = Math.max(
+    0,
+    ...probes.filter(({ type }) => type === "service").map((probe) => probe.everyMs),
+  );
+  const limitsMs = objectives.map(({ promise }) => {
+    if (promise.kind === "rto") return promise.limitMs;
+    return promise.kind === "failed-requests" ? promise.limit * everyMs : 0;
+  });
+  return Math.max(STALLED_MS, ...limitsMs.map((ms) => ms + 2 * ANSWERING_MS));
+}
