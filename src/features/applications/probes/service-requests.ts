@@ -108,9 +108,14 @@ function listHttpRequests(
 ): readonly RequestSettings[] {
   const pages = listPageRequests(service, port, pods, params);
   const readiness = harmlessRequest(service, [port], pods, params)?.settings;
+  // A kept connection would still reach a pod that fails its readiness page on purpose to drain.
+  const spareReadiness = (page: RequestSettings): RequestSettings =>
+    page.connection === "mixed" && page.url === readiness?.url && new URL(page.url).pathname !== "/"
+      ? { ...page, connection: "new" }
+      : page;
   return [
-    ...pages,
-    ...(readiness?.url.startsWith("http") === true ? [readiness] : []),
+    ...pages.map(spareReadiness),
+    ...(readiness?.url.startsWith("http") === true ? [spareReadiness(readiness)] : []),
     ...pages.slice(0, 1).map((frontPage) => ({ ...frontPage, anyAnswer: true })),
   ];
 }
