@@ -19,6 +19,9 @@ spec:
     node: { type: string, default: one, find: application.node, description: "A worker's name. By default, as many runs as it takes to reach every workload." }
     failedRequests: { type: int, default: 0, description: How many requests to one Service may fail. }
     drainWithin: { type: duration, default: 90s, description: How long the drain may take. }
+    helmTest: { type: boolean, default: false, find: application.helm-test, description: "Run the deployed charts' tests before the first drill and after each." }
+    check: { type: string, default: "", find: application.check, description: "A shell command that must succeed before the first drill and after each." }
+    checkWithin: { type: duration, default: 2m, find: application.check-within, description: "How long that command, or one chart's tests, may take." }
   objectives:
     - id: requests-served
       failedRequests: ${{ parameters.failedRequests }}

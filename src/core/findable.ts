@@ -15,13 +15,17 @@ export const FINDABLE = [
   "application.workloads",
   "application.bystanders",
   "application.node",
+  "application.helm-test",
+  "application.check",
+  "application.check-within",
   "rto.node-lost",
 ] as const;
 export type Findable = (typeof FINDABLE)[number];
 
 /** The parameter type that can hold the lookup's result. */
-export function typeOfFindable(find: Findable): "duration" | "string" {
-  return find.startsWith("rto.") ? "duration" : "string";
+export function typeOfFindable(find: Findable): "boolean" | "duration" | "string" {
+  if (find === "application.helm-test") return "boolean";
+  return find.startsWith("rto.") || find === "application.check-within" ? "duration" : "string";
 }
 
 export interface Lookup {

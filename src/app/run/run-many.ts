@@ -231,6 +231,8 @@ async function runOnTarget(
       await noteRefused(io, playbooks, options, refusal);
       throw refusal;
     }
+    for (const { requireSetUp } of featureRunPreparers)
+      await requireSetUp(io, used.target, { playbooks, registry: options.registry }, print);
     const share = featureRunPreparers.find((each) => each.share)?.share;
     await using shared = await share?.(used.target, playbooks);
     const { target } = shared ?? used;

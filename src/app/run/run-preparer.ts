@@ -1,4 +1,4 @@
-import type { Playbook, TargetSpec } from "../../core/playbook.ts";
+import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetName, TargetOverrides } from "../../core/target/target-type.ts";
 import type { RunOptions } from "../../runner/run-options.ts";
@@ -26,6 +26,13 @@ export interface RunPreparer {
     spec: TargetSpec | null,
     playbooks: readonly Playbook[],
   ) => TargetSpec | null;
+  /** Called once the target is open. Throws if no run may start on it. */
+  readonly requireSetUp: (
+    io: Io,
+    target: Target,
+    request: { readonly playbooks: readonly Playbook[]; readonly registry: Registry },
+    onProgress: (what: Text) => void,
+  ) => Promise<void>;
   /** Opens what the runs share, until the last has ended. */
   readonly share?: (target: Target, playbooks: readonly Playbook[]) => Promise<SharedByRuns | null>;
   /** Splits a playbook into several runs. Never called with a plan, which stands for one run. */

@@ -188,7 +188,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   },
   alarms: { folders: [...BASE, "report"], packages: ["yaml", "zod"], node: true },
   runner: {
-    folders: [...BASE, "alarms", "journal", "measure", "probes", "runbooks"],
+    folders: [...BASE, "applications", "alarms", "journal", "measure", "probes", "runbooks"],
     packages: ["zod"],
     node: true,
   },
@@ -215,6 +215,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   app: {
     folders: [
       ...BASE,
+      "applications",
       "assertions",
       "backups",
       "clients/kube",

@@ -1,5 +1,6 @@
 import type { ObserveRun } from "../../../runner/run/observer.ts";
 import { describeWatched } from "../runner/describe-watched.ts";
+import { observeTeamChecks } from "../runner/observe-team-checks.ts";
 import { observeReplicas } from "../runner/replicas/observe-replicas.ts";
 
 export const runObservers: readonly ObserveRun[] = [
@@ -12,4 +13,6 @@ export const runObservers: readonly ObserveRun[] = [
       },
     }),
   }),
+  // Last, so that no other observer sees what a check does to the cluster.
+  observeTeamChecks,
 ];

@@ -2,11 +2,17 @@ import type { RunPreparer } from "../../../app/run/run-preparer.ts";
 import { splitByNode } from "../app/by-node.ts";
 import { deployToNamed, withServiceNeed } from "../app/deploy.ts";
 import { shareProbingPod } from "../app/share-probing-pod.ts";
+import { listTeamChecks } from "../core/team-checks.ts";
 
 export const runPreparers: readonly RunPreparer[] = [
   {
     prepareNamed: deployToNamed,
     completeSpec: withServiceNeed,
+    requireSetUp: async (io, target, request, onProgress) => {
+      if (request.playbooks.flatMap(listTeamChecks).length === 0) return;
+      const { requireTeamChecks } = await import("../app/require-team-checks.ts");
+      await requireTeamChecks(io, target, request, onProgress);
+    },
     share: shareProbingPod,
     split: splitByNode,
   },

@@ -20,6 +20,7 @@ import {
   listWaiting,
   type Waiting,
 } from "./readiness.ts";
+import { isOnlyForTests } from "./test-hooks.ts";
 
 const POLL_MS = 500;
 /** Registries fail now and then, and another pod may still create a missing Secret. */
@@ -57,7 +58,9 @@ export async function awaitReady(
       const nowMs = monoMs();
       const known = everReady.size;
       for (const pod of objects.pods.filter(hasArrived)) everReady.add(pod.metadata.uid);
-      const waiting = listWaiting(objects).filter(concerns);
+      const waiting = listWaiting(objects).filter(
+        (each) => concerns(each) && !isOnlyForTests(each.object),
+      );
       if (waiting.length === 0 && nowMs - since.missing >= quietMs) return objects;
       if (waiting.length === 0 || everReady.size > known) since.progress = nowMs;
       if (waiting.length === 0) {

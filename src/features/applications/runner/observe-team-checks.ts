@@ -1,0 +1,95 @@
+// Runs the team's own checks after a drill, once its replicas are back.
+
+import type { AssertionChecked } from "../../../core/records/event.ts";
+import { recordField } from "../../../core/records/recorded.ts";
+import type { ObserveRun, StartedRun } from "../../../runner/run/observer.ts";
+import { resolveSurroundings } from "../../../runner/surroundings.ts";
+import { joinWith } from "../../../text/layout.ts";
+import { say } from "../../../text/say.ts";
+import type { runTeamCheck } from "../checks/run-team-check.ts";
+import {
+  listTeamChecks,
+  type TeamCheck,
+  type TeamCheckResult,
+  teamCheckName,
+} from "../core/team-checks.ts";
+
+declare module "../../../runner/adapters.ts" {
+  interface Adapters {
+    readonly runTeamCheck?: typeof runTeamCheck;
+  }
+}
+
+/** Checks that an earlier run of this process left failing, by home, cluster and name. */
+const failing = new Set<string>();
+
+export const observeTeamChecks: ObserveRun = ({ playbook }) => {
+  const checks = listTeamChecks(playbook);
+  if (checks.length === 0) return undefined;
+  let isBack = true;
+  return {
+    onEvent: ({ type, data }) => {
+      if (type === "observed" && data.what === "normalRestored" && !data.ok) isBack = false;
+      if (type === "down.checked" && data.found.length > 0) isBack = false;
+      if (type === "workload.settled" && ["crash-looping", "missing"].includes(data.status))
+        isBack = false;
+    },
+    start: (run) => ({
+      afterRecovery: async () => {
+        for (const check of checks) {
+          const startedMs = run.journal.nowMs();
+          const result: TeamCheckResult = isBack
+            ? await judgeCheck(check, run)
+            : {
+                verdict: "inconclusive",
+                what: say`it was not run, because the application has not recovered`,
+              };
+          const data = describeResult(check, result, run.journal.nowMs() - startedMs);
+          run.journal.append({ type: "assertion.checked", data });
+        }
+      },
+    }),
+  };
+};
+
+async function judgeCheck(
+  check: TeamCheck,
+  { options, runId, stop }: StartedRun,
+): Promise<TeamCheckResult> {
+  const { adapters, home, target } = options;
+  const run = adapters?.runTeamCheck ?? (await import("../checks/run-team-check.ts")).runTeamCheck;
+  const result = await run(check, target, resolveSurroundings(options, runId).own, stop.byUser);
+  const key = `${home} ${target.fingerprint} ${teamCheckName(check)}`;
+  if (result.verdict === "met") failing.delete(key);
+  if (result.verdict !== "missed") return result;
+  if (failing.has(key))
+    return {
+      ...result,
+      verdict: "inconclusive",
+      what: say`it has been failing since an earlier drill: ${result.what}`,
+    };
+  failing.add(key);
+  return result;
+}
+
+function describeResult(
+  check: TeamCheck,
+  { verdict, what, details = [] }: TeamCheckResult,
+  tookMs: number,
+): AssertionChecked {
+  return {
+    phase: "after",
+    step: null,
+    assertion: check.id,
+    title: teamCheckName(check),
+    params: {},
+    ok: verdict === "met",
+    ...(verdict === "inconclusive" && { unclear: true }),
+    ...recordField(
+      "observed",
+      details.length === 0 ? what : say`${what}: ${joinWith(details, " | ")}`,
+    ),
+    tookMs: verdict === "met" ? Math.round(tookMs) : null,
+    withinMs: check.withinMs,
+  };
+}

@@ -1,0 +1,73 @@
+// The team's own checks count for the drill that they follow.
+import { expect, test } from "vitest";
+import { drill, listEvents } from "../../../../test/simulator/drill.ts";
+import { addCart } from "../../../../test/simulator/model/objects.ts";
+import { modelAdapters, type Scenario, type Stage } from "../../../../test/simulator/simulate.ts";
+import { say } from "../../../text/say.ts";
+import { sleep } from "../../../util/clock.ts";
+import type { TeamCheckResult } from "../core/team-checks.ts";
+
+const PASSED = { verdict: "met", what: say`${"fine"}` } as const;
+
+async function drillWith(
+  answer: (stage: Stage, signal: AbortSignal) => Promise<TeamCheckResult>,
+  scenario: Scenario = {},
+) {
+  const asked: string[] = [];
+  const run = await drill("application/worker-drain", {
+    set: { check: "./smoke.sh" },
+    ...scenario,
+    before: (stage) => ({
+      adapters: {
+        ...modelAdapters(stage.world),
+        runTeamCheck: ({ id }, _target, _surroundings, signal) => {
+          asked.push(id);
+          return answer(stage, signal);
+        },
+      },
+    }),
+  });
+  return { ...run, asked };
+}
+
+test.each([
+  [{}, []],
+  [{ check: "./smoke.sh", helmTest: "true" }, ["helm-test", "command"]],
+])("with %o, the checks are %o", async (set, asked) => {
+  expect(await drillWith(async () => PASSED, { set })).toMatchObject({ outcome: "passed", asked });
+});
+
+test.each([
+  ["missed", "failed"],
+  ["inconclusive", "inconclusive"],
+] as const)(
+  "a check that is %s makes the drill %s, and shows its output",
+  async (verdict, outcome) => {
+    const run = await drillWith(async () => ({
+      verdict,
+      what: say`${"exit 1"}`,
+      details: ["0 of 10 votes"],
+    }));
+    expect(run.outcome).toBe(outcome);
+    expect(run.summary).toMatch(/"\.\/smoke\.sh" .*0 of 10 votes/);
+  },
+);
+
+test("no check runs while replicas are missing", async () => {
+  const run = await drillWith(async () => PASSED, {
+    traits: { podStartMs: 3_600_000 },
+    prepare: (world) => addCart(world.cluster(), "deployments"),
+    edit: (playbook) => ({ ...playbook, after: { ...playbook.after, recoverWithinMs: 20_000 } }),
+  });
+  expect(run, run.summary).toMatchObject({ outcome: "failed", asked: [] });
+  expect(listEvents(run, "assertion.checked").at(-1)).toMatchObject({ unclear: true });
+});
+
+test("a stop during a check aborts the run", async () => {
+  const run = await drillWith(async ({ interrupt }, signal) => {
+    interrupt();
+    await sleep(60_000, signal);
+    return PASSED;
+  });
+  expect(run.exitCode).toBe(130);
+});
