@@ -11,6 +11,8 @@ import { printRecord } from "../../../measure/fold/print-record.ts";
 import { splitByNode } from "../app/by-node.ts";
 
 const SLOW = { podStartMs: 8000, tolerationMs: 300_000 };
+/** The model's database has no Service, so its replicas decide. */
+const DATABASE = { "default/db": "met" };
 const withCart = (world: World) => addCart(world.cluster(), "deployments");
 
 function readRecord({ events }: SimulatedRun) {
@@ -35,17 +37,21 @@ function changeService(world: World, name: string, spec: Service["spec"]) {
 test("only the workload whose requests failed gets a cause", async () => {
   const run = await drill("application/worker-loss", { traits: SLOW, prepare: withCart });
   expect(run.outcome).toBe("failed");
-  expect(listResults(run)).toEqual({ "demo/cart": "missed one-replica", "demo/web": "met" });
+  expect(listResults(run)).toEqual({
+    ...DATABASE,
+    "demo/cart": "missed one-replica",
+    "demo/web": "met",
+  });
 });
 
 test("a workload that the fault missed is not tested, so the run can't pass", async () => {
   const run = await drill("application/worker-loss", { set: { node: "w-2" }, prepare: withCart });
   expect(run.outcome).toBe("inconclusive");
-  expect(listResults(run)).toEqual({ "demo/cart": "inconclusive", "demo/web": "met" });
+  expect(listResults(run)).toEqual({ ...DATABASE, "demo/cart": "inconclusive", "demo/web": "met" });
   expect(run.summary).toContain("The fault did not reach a pod of demo/cart");
 });
 
-test("a bystander fails a run that takes it down, and is left out of one that misses it", async () => {
+test("a bystander fails a run that takes it down, and is not tested in one that misses it", async () => {
   const withNode = (node: string) =>
     drill("application/worker-loss", {
       set: { node, workloads: "web", bystanders: "cart" },
@@ -54,8 +60,16 @@ test("a bystander fails a run that takes it down, and is left out of one that mi
     });
   const [hit, missed] = [await withNode("w-1"), await withNode("w-2")];
   expect([hit.outcome, missed.outcome]).toEqual(["failed", "passed"]);
-  expect(listResults(hit)).toEqual({ "demo/cart": "missed one-replica", "demo/web": "met" });
-  expect(listResults(missed)).toEqual({ "demo/web": "met" });
+  expect(listResults(hit)).toEqual({
+    ...DATABASE,
+    "demo/cart": "missed one-replica",
+    "demo/web": "met",
+  });
+  expect(listResults(missed)).toEqual({
+    ...DATABASE,
+    "demo/cart": "inconclusive",
+    "demo/web": "met",
+  });
 });
 
 test("a workload that can't be asked is not tested, until it is left out", async () => {
@@ -69,14 +83,18 @@ test("a workload that can't be asked is not tested, until it is left out", async
   expect(all.summary).toContain('Could not test demo/cart: Service "demo/cart" is headless');
   const others = await drill("application/pod-crash", { prepare, set: { workloads: "all,-cart" } });
   expect(others.outcome).toBe("passed");
-  expect(listResults(others)).toEqual({ "demo/web": "met" });
+  expect(listResults(others)).toEqual({
+    ...DATABASE,
+    "demo/cart": "inconclusive",
+    "demo/web": "met",
+  });
 });
 
 test("a blocked drain fails the budget's workload, although no request failed", async () => {
   const run = await drill("application/worker-drain", {
     prepare: (world) => forbidDisruptions(world.cluster()),
   });
-  expect(listResults(run)).toEqual({ "demo/web": "missed blocking-budget" });
+  expect(listResults(run)).toEqual({ ...DATABASE, "demo/web": "missed blocking-budget" });
   expect(readRecord(run).verdict).toMatch(/^Failed: .* the drain of w-1 did not finish/);
 });
 
@@ -127,7 +145,10 @@ test("workloads on different nodes get a run each", async () => {
       `${workloads?.value} ${bystanders?.value}`.trim(),
     );
   };
-  expect(await split()).toEqual(["demo/cart,demo/web demo/till", "demo/till demo/cart,demo/web"]);
+  expect(await split()).toEqual([
+    "default/db,demo/cart,demo/web demo/till",
+    "demo/till default/db,demo/cart,demo/web",
+  ]);
   expect(await split({ workloads: "all,-till" })).toEqual(["all,-till"]);
   expect(await split({ node: "w-1" })).toEqual(["all"]);
 });
@@ -145,6 +166,9 @@ test("a time that a shortened timer decides says so beside the figure", async ()
   });
   const { verdict, objectives, workloads = [] } = readRecord(run);
   expect(verdict).toContain("after 20 s instead of the usual 50 s");
-  for (const { measured } of [...objectives, ...workloads])
+  for (const { measured } of [
+    ...objectives,
+    ...workloads.filter(({ name }) => !(name in DATABASE)),
+  ])
     expect(measured).toMatch(/^2\d.* \(timer shortened by 30 s\)$/);
 });
