@@ -73,7 +73,7 @@ export function withStayingPods(proof: Proof, staying: readonly StayingPod[]): P
     staying.map(({ pod, why }) => say`${pod} ${STAYING_TEXT[why]}`),
     5,
   );
-  const because = joinClauses(proof.message ?? proof.because, say`left in place: ${pods}`);
+  const because = joinClauses(say`${proof.message ?? proof.because}`, say`left in place: ${pods}`);
   return { ...proof, ...recordField("because", because) };
 }
 
