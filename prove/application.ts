@@ -5,6 +5,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RunRecord } from "../src/core/records/record.ts";
 import type { CauseId, LikelyCause } from "../src/features/applications/core/records.ts";
+import { mergePatches } from "../src/features/applications/report/merge-patches.ts";
 import { type Cli, tempCli } from "../test/e2e/support/cli.ts";
 import { LAB_NAME } from "../test/kind/support/lab.ts";
 import { buildShop, CHART, SHOP_IMAGE } from "../test/support/example-shop.ts";
@@ -60,15 +61,17 @@ async function runSuite(cli: Cli, ...flags: readonly string[]): Promise<Suite> {
 function listCauses({ records }: Suite): readonly (LikelyCause & { workload: string })[] {
   const all = records
     .flatMap(({ workloads = [] }) => workloads)
-    .flatMap(({ name, causes }) => causes.map((cause) => ({ ...cause, workload: name })));
-  return [...new Map(all.map((cause) => [cause.patch, cause])).values()];
+    .flatMap(({ name, causes }) => causes.map((cause) => ({ ...cause, workload: name })))
+    // The front end rightly points at the catalog.
+    .filter(({ workload, id }) => workload !== "default/web" || id !== "other-workload");
+  return [...new Map(all.map((cause) => [`${cause.workload} ${cause.id}`, cause])).values()];
 }
 
 /** A Kustomize folder that applies the printed patches, as they are, to the rendered chart. */
 function patchChart(cli: Cli, values: string, causes: readonly LikelyCause[]): string {
   mkdirSync(join(cli.dir, "fixed"), { recursive: true });
   cli.file("fixed/shop.yaml", execFileSync("helm", ["template", CHART, "--values", values]));
-  const patches = causes.map(({ patch }) => ({ patch }));
+  const patches = mergePatches(causes.map(({ patch }) => patch)).map((patch) => ({ patch }));
   const text = JSON.stringify({ namespace: "default", resources: ["shop.yaml"], patches });
   return cli.file("fixed/kustomization.yaml", text);
 }

@@ -170,6 +170,8 @@ export interface WorkloadResult {
     readonly text: string;
     readonly patch: string;
   }[];
+  /** What the run saw of a miss. `output` holds events or log lines, with secrets masked. */
+  readonly evidence?: readonly { readonly text: string; readonly output?: readonly string[] }[];
 }
 
 export type ComparisonVerdict = "worse" | "better" | "no-change" | "too-few-runs" | "not-compared";

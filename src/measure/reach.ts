@@ -155,7 +155,7 @@ export function proposeSpreading({
       return [
         [
           severity,
-          say`${loss} ${say`Run replicas on other nodes and in other zones.`}{@sentences}`,
+          say`${loss} ${say`If a workload is stateless or replicates its data, run replicas on other nodes and in other zones.`}{@sentences}`,
         ] as const,
       ];
     });

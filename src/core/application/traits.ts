@@ -2,15 +2,16 @@
 
 import { budgetNeed } from "../kube/budgets.ts";
 import {
+  type Container,
   type KubeObject,
   type LabelSelector,
-  type Pod,
   type PodDisruptionBudget,
   selectorMatches,
   type Workload,
 } from "../kube/objects.ts";
 import { type FoundWorkload, readWorkloadStatus } from "../kube/workload-status.ts";
 import { ownerKind } from "../records/reach.ts";
+import { findStateSign, hasOperator } from "./state-sign.ts";
 import type { WorkloadTraits } from "./workload-traits.ts";
 import { type AppWorkload, findServingContainer } from "./workloads.ts";
 
@@ -35,7 +36,6 @@ export function readTraits(
     controller === undefined
       ? pods.length
       : readWorkloadStatus(controller.kind, controller.object).desired;
-  const preStop = container.lifecycle?.preStop;
   const own = budgets.filter(
     ({ metadata, spec }) =>
       metadata.namespace === pod?.metadata.namespace &&
@@ -52,7 +52,9 @@ export function readTraits(
     kind,
     replicas,
     ...(autoscaler && { autoscaler: autoscaler.metadata.name }),
-    hasVolumeClaim: pods.some(hasVolumeClaim),
+    stateSign: findStateSign(workload),
+    hasOperator: (controller === undefined ? pods : [controller.object]).some(hasOperator),
+    services: workload.services.map(({ metadata }) => metadata.name),
     labels: selectorLabels(controller?.object.spec?.selector, pod?.metadata.labels),
     pods: pods
       .slice(0, MAX_PODS)
@@ -60,7 +62,7 @@ export function readTraits(
     container: container.name ?? "",
     port,
     hasReadinessProbe: container.readinessProbe !== undefined,
-    hasPreStop: preStop !== undefined && preStop.sleep?.seconds !== 0,
+    ...readPreStop(container),
     gracePeriodS: pod?.spec?.terminationGracePeriodSeconds ?? DEFAULT_GRACE_S,
     rolloutStopsAll: controller !== undefined && rolloutStopsAll(controller, replicas),
     placement: readPlacement(controller?.object),
@@ -72,8 +74,12 @@ export function readTraits(
   };
 }
 
-function hasVolumeClaim({ spec }: Pod): boolean {
-  return (spec?.volumes ?? []).some((each) => each.persistentVolumeClaim !== undefined);
+function readPreStop({ lifecycle }: Container): Pick<WorkloadTraits, "hasPreStop" | "preStopS"> {
+  if (lifecycle?.preStop === undefined) return { hasPreStop: false };
+  const { sleep, exec } = lifecycle.preStop;
+  const inCommand = /^(?:\S*sh -c )?\S*sleep (\d+)s?\b/.exec(exec?.command?.join(" ") ?? "")?.[1];
+  const preStopS = sleep?.seconds ?? Number(inCommand);
+  return { hasPreStop: preStopS !== 0, ...(preStopS > 0 && { preStopS }) };
 }
 
 function selectorLabels(

@@ -1,3 +1,6 @@
+/** The strongest sign that a workload keeps state. A `store` is a known database or broker. */
+export type StateSign = "volume" | "store" | "StatefulSet" | "emptyDir" | "unknown" | "none";
+
 /** A workload's settings before the fault. It holds no variable, command or other free text. */
 export interface WorkloadTraits {
   /** "shop/web" */
@@ -6,7 +9,13 @@ export interface WorkloadTraits {
   readonly replicas: number;
   /** The HorizontalPodAutoscaler that sets `replicas`. */
   readonly autoscaler?: string;
+  /** Only in journals without `stateSign`. */
   readonly hasVolumeClaim?: boolean;
+  readonly stateSign?: StateSign;
+  /** An operator owns it, and would revert a patch. */
+  readonly hasOperator?: boolean;
+  /** The names of its Services. */
+  readonly services?: readonly string[];
   /** The labels that select its pods. */
   readonly labels: Readonly<Record<string, string>>;
   readonly pods: readonly { readonly name: string; readonly node: string }[];
@@ -15,6 +24,8 @@ export interface WorkloadTraits {
   readonly port: number | string;
   readonly hasReadinessProbe: boolean;
   readonly hasPreStop: boolean;
+  /** The time that the hook sleeps, if it does nothing before. */
+  readonly preStopS?: number;
   readonly gracePeriodS: number;
   readonly rolloutStopsAll: boolean;
   /** The rule that pulls its pods together, or else whether one keeps them apart. */

@@ -232,7 +232,12 @@ export interface Container {
   readonly readinessProbe?: ContainerProbe;
   readonly livenessProbe?: ContainerProbe;
   readonly startupProbe?: ContainerProbe;
-  readonly lifecycle?: { readonly preStop?: { readonly sleep?: { readonly seconds?: number } } };
+  readonly lifecycle?: {
+    readonly preStop?: {
+      readonly exec?: { readonly command?: readonly string[] };
+      readonly sleep?: { readonly seconds?: number };
+    };
+  };
   readonly ports?: readonly {
     readonly name?: string;
     readonly containerPort: number;

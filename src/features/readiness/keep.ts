@@ -77,6 +77,9 @@ export function keepPod(object: AnyObject): PodSummary {
       .filter((container) => !hasRequests(container))
       .map((container) => getString(container, "name")),
     hasClaim: getObjects(object, "spec", "volumes").some((each) => "persistentVolumeClaim" in each),
+    hasLocalVolume: getObjects(object, "spec", "volumes").some((each) =>
+      ["emptyDir", "hostPath", "ephemeral"].some((type) => type in each),
+    ),
     args,
     ...(metadata.labels?.["component"] === "etcd" && {
       durability: readPodDurability(containers[0], args),

@@ -1,4 +1,6 @@
 // What becomes of a workload's only pod when its node fails, and how to get a second one safely.
+
+import { isStoreName, isStorePort } from "../../core/application/known-stores.ts";
 import type { Service } from "../../core/kube/objects.ts";
 import { findController } from "../../core/kube/pod-owner.ts";
 import { tolerates } from "../../core/target/obstacles.ts";
@@ -20,10 +22,6 @@ export interface LoneReplica {
 const UNREACHABLE = { key: "node.kubernetes.io/unreachable", effect: "NoExecute" } as const;
 const DEFAULT_TOLERATION_SECONDS = 300;
 const PLAIN_OWNERS = new Set(["ReplicaSet", "ReplicationController", "StatefulSet"]);
-
-/** Programs that keep their state in the pod by default, as names of images or ports. */
-const STORE =
-  /^(tcp-)?(redis|valkey|memcached|postgres(ql)?|mysql|mariadb|mongo(db)?|rabbitmq|amqp|kafka|nats|etcd|zookeeper|elasticsearch|opensearch|minio|grafana|dex)$/;
 
 /** Null for an ordinary Deployment, which the rule's own text describes. */
 export function describeReplacement({ pod, isPinned }: LoneReplica): Text | null {
@@ -56,11 +54,11 @@ export function adviseSecondReplica({
   const owner = workload === undefined ? pod.owner : findController(workload.metadata);
   if (owner !== null && !PLAIN_OWNERS.has(owner.kind))
     return say`Add an instance in ${`${owner.kind} ${owner.name}`}, because its operator reverts changes to the workload.`;
-  const names = [
-    ...pod.images.slice(0, 1).map((image) => image.replace(/^.*\//, "").replace(/[:@].*/, "")),
-    ...services.flatMap(({ spec }) => spec?.ports ?? []).map(({ name = "" }) => name),
-  ];
-  if (pod.hasClaim || workload?.kind === "StatefulSet" || names.some((name) => STORE.test(name)))
+  const ports = services.flatMap(({ spec }) => spec?.ports ?? []);
+  const isStore =
+    [...pod.images, ...pod.args.slice(0, 1)].some(isStoreName) ||
+    ports.some(({ name = "", port }) => isStoreName(name) || isStorePort(port));
+  if (pod.hasClaim || pod.hasLocalVolume || workload?.kind === "StatefulSet" || isStore)
     return say`Don't just raise "replicas": the pods may not share their data. Set up the application's own replication or an external store first, or accept this finding.`;
   if (workload?.recreates === true)
     return say`The Recreate strategy suggests that two pods must not run at once. Add a replica only if the application supports it, or accept this finding.`;

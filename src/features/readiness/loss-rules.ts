@@ -19,7 +19,7 @@ interface LossRule extends Omit<Rule, "needs" | "judge"> {
 
 const DOCS = "https://kubernetes.io/docs/concepts";
 
-const FIX_UNKNOWN = say`Run a replica elsewhere, or run a drill to see whether it comes back.`;
+const FIX_UNKNOWN = say`Run a drill to see whether it comes back. Add a replica elsewhere only if it is stateless or replicates its data.`;
 
 const RULES: readonly LossRule[] = [
   {
@@ -36,7 +36,7 @@ const RULES: readonly LossRule[] = [
     answer: "down",
     title: say`No workload stays down`,
     why: say`It has no ready pod until the nodes are back, or until a person steps in.`,
-    fix: say`Run a replica elsewhere, or remove what keeps its pods from moving.`,
+    fix: say`Remove what keeps its pods from moving, if their data can follow. Add a replica elsewhere only if it is stateless or replicates its data.`,
     severity: "high",
     source: `${DOCS}/scheduling-eviction/kube-scheduler/`,
   },
@@ -72,7 +72,7 @@ const RULES: readonly LossRule[] = [
     answer: "rescheduled",
     title: say`Every workload keeps a ready pod`,
     why: say`It is down until Kubernetes has evicted and replaced its pods, and they have started.`,
-    fix: say`Run replicas on other nodes and in other zones. For drains, add a budget too.`,
+    fix: say`If it is stateless or replicates its data, run replicas on other nodes and in other zones. For drains, add a budget too.`,
     severity: "medium",
     source: `${DOCS}/architecture/nodes/#node-controller`,
   },

@@ -79,6 +79,8 @@ export interface PodSummary extends PlacedPod, Backend {
   readonly withoutRequests: readonly string[];
   /** Whether it mounts a PersistentVolumeClaim. */
   readonly hasClaim: boolean;
+  /** Whether it mounts an emptyDir, a hostPath or an ephemeral claim. */
+  readonly hasLocalVolume: boolean;
   /** Command and arguments of the first container. */
   readonly args: readonly string[];
   /** Only for an etcd pod; null if its spec doesn't show the settings. */

@@ -1,5 +1,12 @@
 import type { ProgressSource } from "../../../report/progress/progress-source.ts";
 
 export const progressLines = [
-  { lines: { "workload.watched": null, "pods.changed": null, "workload.settled": null } },
+  {
+    lines: {
+      "workload.watched": null,
+      "workload.diagnosed": null,
+      "pods.changed": null,
+      "workload.settled": null,
+    },
+  },
 ] satisfies readonly ProgressSource[];

@@ -10,7 +10,7 @@ export const resultParts: readonly ResultPart[] = [
 
 function listWorkloads({ playbook, record }: RunDone): readonly Api.WorkloadResult[] {
   return (record?.workloads ?? []).map(
-    ({ name, verdict, measured, causes, isPartial, isAdvisory }) => ({
+    ({ name, verdict, measured, causes, evidence, isPartial, isAdvisory }) => ({
       playbook: playbook.name,
       name,
       verdict,
@@ -18,6 +18,7 @@ function listWorkloads({ playbook, record }: RunDone): readonly Api.WorkloadResu
       ...(isAdvisory && { isAdvisory }),
       measured,
       causes: causes.map(({ id, text, patch }) => ({ id, text, patch })),
+      ...(evidence && { evidence }),
     }),
   );
 }

@@ -1,5 +1,6 @@
 import type { ObserveRun } from "../../../runner/run/observer.ts";
 import { describeWatched } from "../runner/describe-watched.ts";
+import { observeFailures } from "../runner/diagnosis/observe-failures.ts";
 import { observeTeamChecks } from "../runner/observe-team-checks.ts";
 import { observeReplicas } from "../runner/replicas/observe-replicas.ts";
 
@@ -13,6 +14,7 @@ export const runObservers: readonly ObserveRun[] = [
       },
     }),
   }),
+  observeFailures,
   // Last, so that no other observer sees what a check does to the cluster.
   observeTeamChecks,
 ];

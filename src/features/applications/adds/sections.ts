@@ -1,12 +1,13 @@
 import type { SectionSource } from "../../../report/run/section-source.ts";
 import { changesPart } from "../report/changes.ts";
+import { evidencePart } from "../report/evidence.ts";
 import { deployedPart, workloadMatrix, workloadsPart } from "../report/sections.ts";
 
 export const sections: readonly SectionSource[] = [
   {
     after: "objectives",
     order: 10,
-    ofRun: (record) => [workloadsPart(record), changesPart([record])],
+    ofRun: (record) => [workloadsPart(record), changesPart([record]), evidencePart(record)],
     ofSuite: (records) => [workloadMatrix(records), changesPart(records)],
   },
   { after: "residue", order: 10, ofRun: (record) => [deployedPart(record)] },

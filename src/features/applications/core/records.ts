@@ -62,6 +62,27 @@ export interface WorkloadSettled {
   readonly desired: number;
 }
 
+export interface PodDiagnosis {
+  readonly pod: string;
+  /** The probe whose failure made the kubelet restart a container. */
+  readonly killedBy?: "liveness" | "startup";
+  /** Masked, like `podLog`. Redacted copies of a run drop both, by these names. */
+  readonly podEvents: readonly string[];
+  /** Empty unless the cluster is disposable. */
+  readonly podLog: readonly string[];
+  readonly container?: string;
+  /** The log is from before the container's last restart. */
+  readonly isPrevious?: boolean;
+  /** The other workloads that errors in its log name. */
+  readonly mentions: readonly string[];
+}
+
+/** Only for a workload that failed. */
+export interface WorkloadDiagnosed {
+  readonly workload: string;
+  readonly pods: readonly PodDiagnosis[];
+}
+
 export type CauseId =
   | "one-replica"
   | "no-readiness-probe"
@@ -69,12 +90,22 @@ export type CauseId =
   | "rollout-stops-all"
   | "one-node"
   | "no-budget"
-  | "blocking-budget";
+  | "blocking-budget"
+  | "ready-too-early"
+  | "cut-at-sigterm"
+  | "killed-while-serving"
+  | "killed-by-probe"
+  | "out-of-memory"
+  | "crash-loop"
+  | "unschedulable"
+  | "route-controller"
+  | "no-reconnect"
+  | "other-workload";
 
-/** A setting that can explain a failure, and the change that removes it. */
+/** An explanation that fits what the run saw, and the change that removes it. */
 export interface LikelyCause<Words = string> {
   readonly id: CauseId;
-  /** Two sentences: the cause, and what to do. */
+  /** The cause. Its last sentence says what to do. */
   readonly text: Words;
   /** A strategic merge patch in YAML, or a whole object that is missing. Empty if there is none. */
   readonly patch: string;
@@ -116,6 +147,7 @@ declare module "../../../core/records/event.ts" {
   interface EventsByOwner {
     readonly applications:
       | { readonly type: "workload.watched"; readonly data: WorkloadWatched }
+      | { readonly type: "workload.diagnosed"; readonly data: WorkloadDiagnosed }
       | { readonly type: "pods.changed"; readonly data: PodsChanged }
       | { readonly type: "workload.settled"; readonly data: WorkloadSettled };
   }

@@ -9,7 +9,7 @@ import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
 import { distinctTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { splitAdvice } from "../../../text/sentences.ts";
-import type { WorkloadResult } from "../core/records.ts";
+import { type CauseId, type WorkloadResult } from "../core/records.ts";
 import { listWatched } from "./workload-facts.ts";
 import { checkWorkloads, describeNoCause, judgeWorkloads } from "./workloads.ts";
 
@@ -54,6 +54,8 @@ function isToldByWorkloads(
   );
 }
 
+const SECOND_HAND: ReadonlySet<CauseId> = new Set(["other-workload", "route-controller"]);
+
 function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarted): Draft {
   const {
     name,
@@ -65,6 +67,7 @@ function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarte
     isAdvisory,
     causes: [likely],
   } = workload;
+  const hasOwnCause = likely !== undefined && !SECOND_HAND.has(likely.id);
   const draft: Draft = {
     kind: "workload",
     event: `workload ${name}`,
@@ -75,7 +78,7 @@ function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarte
     verdict: isAdvisory === true ? null : verdict,
     ...(isPartial && { isPartial }),
     // A workload without a cause of its own may only depend on one that has.
-    weight: WEIGHT.result + Number(likely !== undefined) + (workload.strain ?? 0),
+    weight: WEIGHT.result + Number(hasOwnCause) + (workload.strain ?? 0),
   };
   if (likely !== undefined) {
     const { what: cause, advice } = splitAdvice(likely.text);

@@ -5,7 +5,15 @@ import type { Collected } from "../../../measure/fold/collect.ts";
 import type { Evidence } from "../../../measure/recovery.ts";
 import type { Text } from "../../../text/say.ts";
 import type { WorkloadResult, WorkloadWatched } from "../core/records.ts";
-import { listLikelyCauses } from "./causes.ts";
+import { explainCrashes } from "./causes/crashes.ts";
+import { type AskedSeries, listFailedRequests, type PodTimes } from "./causes/failed-requests.ts";
+import type { Course, Failure } from "./causes/failure.ts";
+import { explainHandover } from "./causes/handover.ts";
+import { listObservations } from "./causes/observations.ts";
+import { explainByOthers, explainRoutes } from "./causes/other-workloads.ts";
+import { explainOutage } from "./causes/outages.ts";
+import { isStruck, listArrivals, listTerminations } from "./causes/pod-events.ts";
+import { listSpansWithoutReadyPod, type PodPhase, readPodHistory } from "./pod-history.ts";
 
 export interface FailedWorkload {
   readonly watched: WorkloadWatched;
@@ -16,18 +24,96 @@ export interface FailedWorkload {
   readonly hasFailedRequests: boolean;
 }
 
+type Journaled = Pick<Collected, "entries">;
+type Measured = Pick<Evidence, "windows" | "placed" | "timelines">;
+
 export function explainFailure(
-  { watched: { traits, probes }, hit, isStuck, hasFailedRequests }: FailedWorkload,
-  _collected: Collected,
-  evidence: Evidence,
+  failed: FailedWorkload,
+  collected: Journaled,
+  evidence: Measured,
 ): Pick<WorkloadResult<Text>, "causes" | "evidence"> {
-  if (hit === undefined) return { causes: [] };
-  const placed = evidence.placed.filter(({ probe }) => probes.includes(probe));
-  const path = findPath(placed.map(({ request }) => request));
-  return { causes: listLikelyCauses({ traits, type: hit.type, path, hasFailedRequests, isStuck }) };
+  const failure = readFailure(failed, collected, evidence);
+  // Requests that failed within their limit, and then recovered, need no cure.
+  const isHurt = failed.hasFailedRequests || failure.requests.some(({ isAtEnd }) => isAtEnd);
+  const routes = explainRoutes(isHurt ? failure : { ...failure, requests: [] });
+  const own = { ...failure, requests: routes.rest };
+  const causes = [
+    ...explainCrashes(own),
+    ...explainOutage(own),
+    ...explainHandover(own),
+    ...routes.causes,
+    ...explainByOthers(own),
+  ];
+  return { causes, ...(failure.history.length > 0 && { evidence: listObservations(failure) }) };
 }
 
-function findPath(requests: readonly string[]): string | null {
-  const address = requests.find((request) => request.startsWith("GET http://"))?.slice(4);
-  return address === undefined ? null : new URL(address).pathname;
+function readFailure(
+  { watched, hit, isStuck }: FailedWorkload,
+  { entries }: Journaled,
+  evidence: Measured,
+): Failure {
+  const { name } = watched.traits;
+  const fault = evidence.windows.find(({ isFault }) => isFault);
+  const faultAtMs = fault?.buildUpAtMs ?? fault?.faultAtMs ?? 0;
+  const readCourse = ({ traits, probes }: WorkloadWatched): Course => {
+    const history = readPodHistory({ entries }, traits.name);
+    const times = readPodTimes(history, hit, faultAtMs);
+    const requests = listFailedRequests(listAsked(probes, evidence), times, faultAtMs);
+    return { traits, history, outages: times?.outages ?? [], requests };
+  };
+  return {
+    ...readCourse(watched),
+    type: hit?.type,
+    faultAtMs,
+    path: findPath(listAsked(watched.probes, evidence)),
+    isStuck,
+    isCrashLooping: entries.some(
+      ({ type, data }) =>
+        type === "workload.settled" && data.workload === name && data.status === "crash-looping",
+    ),
+    diagnoses: entries.flatMap(({ type, data }) =>
+      type === "workload.diagnosed" && data.workload === name ? data.pods : [],
+    ),
+    others: entries.flatMap(({ type, data }) =>
+      type === "workload.watched" && data.traits.name !== name && data.role !== undefined
+        ? [readCourse(data)]
+        : [],
+    ),
+  };
+}
+
+function readPodTimes(
+  history: readonly PodPhase[],
+  hit: Disruption | undefined,
+  faultAtMs: number,
+): PodTimes | null {
+  if (history.length === 0) return null;
+  const struck = history.filter((phase) => isStruck(phase, hit, faultAtMs));
+  const actual = history.map((phase) =>
+    struck.includes(phase) ? { ...phase, untilMs: faultAtMs } : phase,
+  );
+  return {
+    // A workload that was down all along explains nothing that began with the fault.
+    outages: listSpansWithoutReadyPod(actual).filter(
+      ({ fromMs }) => fromMs > (history[0]?.atMs ?? 0),
+    ),
+    deaths: struck.map(({ untilMs }) => ({ fromMs: faultAtMs, toMs: untilMs })),
+    terminations: listTerminations(history),
+    arrivalsMs: listArrivals(history, faultAtMs),
+  };
+}
+
+function listAsked(probes: readonly string[], evidence: Measured): readonly AskedSeries[] {
+  return evidence.placed.flatMap((placed) => {
+    const series = evidence.timelines.get(placed.probe)?.series;
+    return series !== undefined && probes.includes(placed.probe) ? [{ placed, series }] : [];
+  });
+}
+
+/** A route may rewrite its path, and a slow page would keep every pod unready. */
+function findPath(asked: readonly AskedSeries[]): string | null {
+  const paths = asked
+    .filter(({ placed }) => placed.route === undefined && placed.slowPageMs === undefined)
+    .flatMap(({ placed }) => /^GET http:\/\/[^/]+(\S*)/.exec(placed.request)?.[1] ?? []);
+  return paths[0] ?? null;
 }

@@ -1,24 +1,29 @@
-// The changes that a run or a suite proposes.
-
+// The changes that a run or a suite proposes, with one patch for each workload.
 import type { RunRecord } from "../../../core/records/record.ts";
 import { listing, paragraph, type Section } from "../../../report/document/model.ts";
 import { say } from "../../../text/say.ts";
-import type { LikelyCause } from "../core/records.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import { mergePatches } from "./merge-patches.ts";
 
 export function changesPart(records: readonly RunRecord[]): Section | null {
-  const causes = listCauses(records);
-  if (causes.length === 0) return null;
+  const explained = records
+    .flatMap(({ workloads = [] }) => workloads)
+    .filter(({ causes }) => causes.length > 0);
+  if (explained.length === 0) return null;
+  const byWorkload = [...groupBy(explained, ({ name }) => name).values()];
   return {
     id: "changes",
     title: say`Changes to make`,
-    summary: String(causes.length),
+    summary: String(byWorkload.length),
     isOpen: true,
-    body: causes.flatMap(({ text, patch }) => [paragraph(text), patch !== "" && listing(patch)]),
+    body: byWorkload.flatMap((results) => {
+      const causes = results.flatMap((result) => result.causes);
+      // A cause may explain several runs.
+      const distinct = new Map(causes.map(({ id, text }) => [id, text]));
+      return [
+        ...[...distinct.values()].map(paragraph),
+        ...mergePatches(causes.map(({ patch }) => patch)).map(listing),
+      ];
+    }),
   };
-}
-
-/** Each cause once, although it may explain several runs. */
-function listCauses(records: readonly RunRecord[]): readonly LikelyCause[] {
-  const all = records.flatMap(({ workloads = [] }) => workloads.flatMap(({ causes }) => causes));
-  return [...new Map(all.map((cause) => [cause.patch || cause.text, cause])).values()];
 }

@@ -11,7 +11,7 @@ export const disruptionBudgets = defineRule({
   id: "disruption-budgets",
   title: say`Disruption budgets allow node drains`,
   why: say`A PodDisruptionBudget that allows no evictions blocks both kubectl drain and any upgrade that drains nodes.`,
-  fix: say`Allow one pod to be unavailable (maxUnavailable: 1), or run one more replica than minAvailable.`,
+  fix: say`Allow one pod to be unavailable (maxUnavailable: 1). If the workload is stateless, you can instead run one more replica than minAvailable.`,
   severity: "medium",
   needs: ["budgets", "pods"],
   source: "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",

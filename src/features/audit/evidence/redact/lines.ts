@@ -124,8 +124,7 @@ function redactLine(
       return inner.split("@").map(text).join("@");
     if (typeof inner === "string") return !open && isReserved(key, inner) ? inner : text(inner);
     if (Array.isArray(inner)) {
-      if (key !== "lostExamples" || !redaction.dropLostExamples || inner.length === 0)
-        return inner.map((each: Json) => walk(each, key, open));
+      if (!isDropped(key, redaction)) return inner.map((each: Json) => walk(each, key, open));
       values += inner.length;
       return [];
     }
@@ -152,6 +151,11 @@ function redactLine(
     text: JSON.stringify({ ...rest, redacted: { line: digest, values } satisfies RedactionMark }),
     values,
   };
+}
+
+/** An application's own output may hold names and data that no rule knows. */
+function isDropped(key: string, { dropLostExamples }: LineRedaction): boolean {
+  return key === "podLog" || key === "podEvents" || (key === "lostExamples" && dropLostExamples);
 }
 
 function isReserved(key: string, value: string): boolean {

@@ -225,3 +225,13 @@ test("a URL probe loses its host but keeps the ID that objectives use", () => {
     '{"probe":"customers@#","subject":"#","request":"GET https://#/","connection":"new","node":"#-w1"}',
   );
 });
+
+test("a pod's events and log are dropped, whichever fields are redacted", () => {
+  const line = JSON.stringify({ data: { pods: [{ podLog: ["Ada"], podEvents: ["Ada"] }] } });
+  const { text } = redactLines(line, {
+    replace: (plain) => plain,
+    tokenOf: () => "#",
+    dropLostExamples: false,
+  });
+  expect(JSON.parse(text).data.pods).toEqual([{ podLog: [], podEvents: [] }]);
+});

@@ -1,9 +1,11 @@
 // The changes that reports propose, as YAML that `kubectl patch` and Kustomize take as it is.
-import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
+
+import { withoutKind } from "../../../../core/application/selection.ts";
+import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 
 /** Enough for every node to learn that a pod is leaving. */
 export const PRE_STOP_S = 5;
-export const MIN_GRACE_S = 30;
+const MIN_GRACE_S = 30;
 
 export function replicasPatch(traits: WorkloadTraits): string {
   const spread = traits.placement === "spread" ? [] : inPod(spreadLines(traits));
@@ -63,12 +65,22 @@ export function readinessPatch(traits: WorkloadTraits, path: string | null): str
 
 export function drainTimePatch(traits: WorkloadTraits): string {
   const grace =
-    traits.gracePeriodS >= 2 * PRE_STOP_S ? [] : [`terminationGracePeriodSeconds: ${MIN_GRACE_S}`];
+    traits.gracePeriodS >= 2 * PRE_STOP_S
+      ? []
+      : [`terminationGracePeriodSeconds: ${longerGraceS(traits)}`];
   const hook = ["lifecycle:", `  preStop: { sleep: { seconds: ${PRE_STOP_S} } }`];
   return patchWorkload(
     traits,
     inPod([...grace, ...(traits.hasPreStop ? [] : inContainer(traits, hook))]),
   );
+}
+
+export function gracePatch(traits: WorkloadTraits): string {
+  return patchWorkload(traits, inPod([`terminationGracePeriodSeconds: ${longerGraceS(traits)}`]));
+}
+
+export function longerGraceS({ gracePeriodS }: WorkloadTraits): number {
+  return Math.max(MIN_GRACE_S, 2 * gracePeriodS);
 }
 
 export function budgetPatch({ name }: WorkloadTraits, budget: string): string {
@@ -80,6 +92,8 @@ export function budgetPatch({ name }: WorkloadTraits, budget: string): string {
 }
 
 export function newBudget({ name, labels }: WorkloadTraits): string {
+  // An empty selector would cover every pod of the namespace.
+  if (Object.keys(labels).length === 0) return "";
   return toDocument("policy/v1", "PodDisruptionBudget", name, [
     "maxUnavailable: 1",
     "selector:",
@@ -93,7 +107,7 @@ function matchLabels(labels: WorkloadTraits["labels"]): readonly string[] {
 }
 
 function inContainer({ container }: WorkloadTraits, lines: readonly string[]): readonly string[] {
-  return ["containers:", `  - name: ${container}`, ...indent(lines, 2)];
+  return ["containers:", `  - name: ${quoteName(container)}`, ...indent(lines, 2)];
 }
 
 function inPod(lines: readonly string[]): readonly string[] {
@@ -101,9 +115,12 @@ function inPod(lines: readonly string[]): readonly string[] {
 }
 
 /** Empty for an operator's pods, whose settings have other names. */
-function patchWorkload({ kind, name }: WorkloadTraits, spec: readonly string[]): string {
-  return ["Deployment", "StatefulSet", "DaemonSet"].includes(kind)
-    ? toDocument("apps/v1", kind, name, spec)
+function patchWorkload(
+  { kind, name, hasOperator }: WorkloadTraits,
+  spec: readonly string[],
+): string {
+  return hasOperator !== true && ["Deployment", "StatefulSet", "DaemonSet"].includes(kind)
+    ? toDocument("apps/v1", kind, withoutKind(name), spec)
     : "";
 }
 
@@ -113,7 +130,7 @@ function toDocument(
   fullName: string,
   spec: readonly string[],
 ): string {
-  const [namespace, name] = fullName.split("/");
+  const [namespace, name] = fullName.split("/").map(quoteName);
   return [
     `apiVersion: ${apiVersion}`,
     `kind: ${kind}`,
@@ -121,6 +138,11 @@ function toDocument(
     "spec:",
     ...indent(spec),
   ].join("\n");
+}
+
+/** YAML would read some names as numbers or booleans. */
+function quoteName(name: string): string {
+  return /^(?:\d.*|y|n|yes|no|on|off|true|false|null)$/.test(name) ? `"${name}"` : name;
 }
 
 function indent(lines: readonly string[], levels = 1): readonly string[] {

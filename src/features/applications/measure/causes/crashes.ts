@@ -1,0 +1,45 @@
+// Why a workload's containers stopped again after the fault.
+import { say, type Text } from "../../../../text/say.ts";
+import type { PodPhase } from "../pod-history.ts";
+import type { Cause, Failure } from "./failure.ts";
+import { splitByPod } from "./pod-events.ts";
+
+export function explainCrashes(failure: Failure): readonly Cause[] {
+  const {
+    traits: { name },
+    history,
+    isCrashLooping,
+  } = failure;
+  const killed = describeProbeKill(failure);
+  if (killed !== null) return [{ id: "killed-by-probe", text: killed, patch: "" }];
+  if (splitByPod(history).some((own) => ranOutOfMemory(own, failure))) {
+    const text = say`Likely cause: a container of ${name} ran out of memory (OOMKilled). Raise its memory limit, or make it use less.`;
+    return [{ id: "out-of-memory", text, patch: "" }];
+  }
+  if (!isCrashLooping) return [];
+  const text = say`Likely cause: a container of ${name} keeps exiting after it starts (CrashLoopBackOff). Fix the error in its log.`;
+  return [{ id: "crash-loop", text, patch: "" }];
+}
+
+/** A pod's status keeps the reason of a stop from before the run. */
+function ranOutOfMemory(own: readonly PodPhase[], { faultAtMs }: Failure): boolean {
+  const kills = own.filter(({ reason }) => reason === "OOMKilled");
+  const old = kills.findLast(({ atMs }) => atMs <= faultAtMs);
+  return kills.some(({ restarts }) => restarts > (old?.restarts ?? -1));
+}
+
+function describeProbeKill({
+  traits: { name },
+  diagnoses,
+  history,
+  isCrashLooping,
+}: Failure): Text | null {
+  const killed = diagnoses.find(({ killedBy }) => killedBy !== undefined);
+  if (killed === undefined) return null;
+  if (killed.killedBy === "startup")
+    return say`Likely cause: the startup probe of ${name} kills it before it has started. Check its log, and raise the probe's failureThreshold if it is only slow.`;
+  const hasRecovered = history.findLast(({ pod }) => pod === killed.pod)?.state === "ready";
+  return hasRecovered && !isCrashLooping
+    ? say`Likely cause: the liveness probe of ${name} failed, so Kubernetes restarted it. Make the probe check only the process itself, and cover a slow start with a startupProbe.`
+    : say`Likely cause: the liveness probe of ${name} kills it before it has started. Add a startupProbe that allows for its slowest start.`;
+}

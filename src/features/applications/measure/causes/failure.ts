@@ -1,0 +1,34 @@
+// The facts from which the causes of a workload's failure are read.
+import type { Disruption } from "../../../../core/application/disruption.ts";
+import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
+import type { Span } from "../../../../measure/spans.ts";
+import type { Text } from "../../../../text/say.ts";
+import type { LikelyCause, PodDiagnosis } from "../../core/records.ts";
+import type { PodPhase } from "../pod-history.ts";
+import type { FailedRequest } from "./failed-requests.ts";
+
+/** What happened to one workload from the fault on. */
+export interface Course {
+  readonly traits: WorkloadTraits;
+  /** Empty if the run did not record its pods. */
+  readonly history: readonly PodPhase[];
+  /** The times without a ready pod. */
+  readonly outages: readonly Span[];
+  /** In the order in which they were sent. */
+  readonly requests: readonly FailedRequest[];
+}
+
+export interface Failure extends Course {
+  /** Undefined if no fault reached its pods. */
+  readonly type: Disruption["type"] | undefined;
+  readonly faultAtMs: number;
+  /** A page that suits a readiness probe; null if none was asked. */
+  readonly path: string | null;
+  /** Its pods could not be evicted or replaced. */
+  readonly isStuck: boolean;
+  readonly isCrashLooping: boolean;
+  readonly diagnoses: readonly PodDiagnosis[];
+  readonly others: readonly Course[];
+}
+
+export type Cause = LikelyCause<Text>;

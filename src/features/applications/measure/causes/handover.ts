@@ -1,0 +1,154 @@
+// Why requests failed as one pod took over from another. A rollout stops an old pod just as a new
+// one is ready, so the kind of error and the hook's length must tell the two apart.
+
+import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
+import { SAMPLE } from "../../../../core/probe.ts";
+import type { Span } from "../../../../measure/spans.ts";
+import { say } from "../../../../text/say.ts";
+import { type FailedRequest, isCommon, isUnanswered, listBursts } from "./failed-requests.ts";
+import type { Cause, Failure } from "./failure.ts";
+import { mayBeSecondHand } from "./other-workloads.ts";
+import { drainTimePatch, gracePatch, longerGraceS, PRE_STOP_S, readinessPatch } from "./patches.ts";
+import { LAG_MS } from "./pod-events.ts";
+import { warnOfSecondCopy } from "./state.ts";
+
+const DRAIN_MS = PRE_STOP_S * 1000;
+/** A node's late view of the endpoints fails requests for less than this. */
+const MIN_WARM_UP_MS = 1500;
+
+export function explainHandover(failure: Failure): readonly Cause[] {
+  const { type, traits, requests } = failure;
+  if (type === undefined) return [];
+  const isGraceful = type === "restart" || type === "eviction";
+  const served = requests.filter(
+    ({ pods }) => pods === "ready" || (pods === "unknown" && type !== "node"),
+  );
+  return [findEarlyTraffic, ...(isGraceful ? [findNoTimeToDrain, findCutRequests] : [])]
+    .flatMap((find) => find({ ...failure, requests: served }) ?? [])
+    .map((cause) => warnOfSecondCopy(cause, traits));
+}
+
+function findEarlyTraffic(failure: Failure): Cause | null {
+  const { traits, path, requests } = failure;
+  const { name, container, hasReadinessProbe } = traits;
+  const isWarmingUp = hasWarmUp(failure);
+  if (!hasReadinessProbe && (isWarmingUp || isCommon(requests, mayHaveMetClosedPort)))
+    return {
+      id: "no-readiness-probe",
+      text: say`Likely cause: ${name} has no readiness probe, so new pods get requests before they can answer. Add one to container "${container}".`,
+      patch: readinessPatch(traits, path),
+    };
+  if (!isWarmingUp) return null;
+  return {
+    id: "ready-too-early",
+    text: say`Likely cause: new pods of ${name} pass their readiness probe before they can serve. Make the probe of container "${container}" fail until real requests succeed.`,
+    patch: "",
+  };
+}
+
+function mayHaveMetClosedPort(request: FailedRequest): boolean {
+  const { error, pods, sinceArrivalMs, fromMs, toMs } = request;
+  return (
+    isUnanswered(request) &&
+    (error === "refused" || (error === "gateway" && toMs - fromMs < LAG_MS)) &&
+    (pods === "unknown" || Number.isFinite(sinceArrivalMs))
+  );
+}
+
+/** Whether failures began as a new pod got ready, lasted a while, and ended by themselves. */
+function hasWarmUp(failure: Failure): boolean {
+  const { traits, requests } = failure;
+  if (requests.some(({ isAtEnd }) => isAtEnd)) return false;
+  const isOwn = !mayBeSecondHand(failure);
+  // A kept connection stays with its old pod.
+  const fresh = requests.filter(({ placed }) => placed.connection === "new");
+  const suspects = fresh.filter((request) => {
+    if (request.error === "answer" || request.error === "other")
+      return isOwn && request.code !== SAMPLE.dns;
+    const mayHaveStopped = request.terminations.some((span) =>
+      isAfterSigterm(request, span, traits),
+    );
+    return request.error === "refused" && mayHaveMetClosedPort(request) && !mayHaveStopped;
+  });
+  return listBursts(suspects).some(
+    ({ fromMs, toMs }) =>
+      toMs - fromMs >= MIN_WARM_UP_MS &&
+      suspects.some((first) => first.fromMs === fromMs && first.sinceArrivalMs <= 1.5 * LAG_MS),
+  );
+}
+
+function isAfterSigterm(
+  { toMs }: Span,
+  termination: Span,
+  { preStopS = 0 }: WorkloadTraits,
+): boolean {
+  return toMs >= termination.fromMs + preStopS * 1000 - LAG_MS;
+}
+
+function hasTimeToDrain({ hasPreStop, gracePeriodS }: WorkloadTraits): boolean {
+  return hasPreStop && gracePeriodS >= PRE_STOP_S;
+}
+
+function findNoTimeToDrain({ traits, requests }: Failure): Cause | null {
+  const { name, container, hasPreStop, hasReadinessProbe, gracePeriodS } = traits;
+  const metStoppedPod = (request: FailedRequest): boolean => {
+    // A pod that lingered may have served on, while a new one refused.
+    const isAmbiguous = !hasReadinessProbe && mayHaveMetClosedPort(request);
+    return request.terminations.some(
+      ({ fromMs, toMs }) =>
+        request.fromMs <= fromMs + DRAIN_MS && (!isAmbiguous || toMs - fromMs <= DRAIN_MS),
+    );
+  };
+  const isSeen = isCommon(
+    requests,
+    (each) => isUnanswered(each) && (each.pods === "unknown" || metStoppedPod(each)),
+  );
+  if (hasTimeToDrain(traits) || !isSeen) return null;
+  const text = hasPreStop
+    ? say`Likely cause: ${name} has no time to drain, because its pods are killed after ${gracePeriodS} s. Raise terminationGracePeriodSeconds to ${longerGraceS(traits)}.`
+    : say`Likely cause: ${name} has no time to drain, so it stops while nodes still send it requests. Let container "${container}" wait ${PRE_STOP_S} s in a preStop hook.`;
+  return { id: "no-time-to-drain", text, patch: drainTimePatch(traits) };
+}
+
+function findCutRequests({ traits, requests }: Failure): Cause | null {
+  const { name, gracePeriodS, hasReadinessProbe } = traits;
+  const isCutAt = (matches: (request: FailedRequest, termination: Span) => boolean): boolean =>
+    isCommon(requests, (request) => {
+      const isProxied =
+        request.code === SAMPLE.status502 && request.error === "gateway" && hasReadinessProbe;
+      return (
+        (request.error === "cut" || isProxied) &&
+        request.terminations.some((span) => matches(request, span))
+      );
+    });
+  const isAtKill = ({ toMs }: Span, span: Span): boolean => {
+    const killMs = span.fromMs + gracePeriodS * 1000;
+    return Math.abs(toMs - killMs) <= LAG_MS + 500 && span.toMs >= killMs - LAG_MS / 2;
+  };
+  if (isCutAt(isAtKill))
+    return gracePeriodS < PRE_STOP_S
+      ? null
+      : {
+          id: "killed-while-serving",
+          text: say`Likely cause: pods of ${name} were still serving when their grace period of ${gracePeriodS} s ended. Make them finish their requests and close connections at SIGTERM, and allow enough time for that.`,
+          // More time doesn't help a server that ignores SIGTERM.
+          patch: outlastsGrace(requests, traits) ? gracePatch(traits) : "",
+        };
+  // Without a hook, quick requests are cut only because nodes still send them.
+  const isAtSigterm = (request: FailedRequest, span: Span): boolean =>
+    isAfterSigterm(request, span, traits) &&
+    (hasTimeToDrain(traits) || request.placed.slowPageMs !== undefined);
+  if (!isCutAt(isAtSigterm)) return null;
+  return {
+    id: "cut-at-sigterm",
+    text: say`Likely cause: ${name} cuts requests in flight when it gets SIGTERM. Make it finish them and close its connections before it exits.`,
+    patch: "",
+  };
+}
+
+function outlastsGrace(
+  requests: readonly FailedRequest[],
+  { gracePeriodS }: WorkloadTraits,
+): boolean {
+  return requests.some(({ placed }) => (placed.slowPageMs ?? 0) + LAG_MS > gracePeriodS * 1000);
+}

@@ -1,0 +1,115 @@
+// The part that other workloads were seen to play in a failure. A drill breaks all of them at once,
+// so timing alone convicts one only if the failed workload itself was left alone.
+import type { Span } from "../../../../measure/spans.ts";
+import { abbreviateList } from "../../../../text/lists.ts";
+import { say, type Text } from "../../../../text/say.ts";
+import { type FailedRequest, isCommon, isUnanswered, listBursts } from "./failed-requests.ts";
+import type { Cause, Course, Failure } from "./failure.ts";
+import { isNear, LAG_MS, listArrivals, listTerminations } from "./pod-events.ts";
+
+const TIGHT_SHARE = 0.8;
+const RECONNECT_MS = 5000;
+
+/** Takes out the requests that failed at a route's controller, and so never reached the workload. */
+export function explainRoutes({ requests, others }: Failure): {
+  readonly causes: readonly Cause[];
+  readonly rest: readonly FailedRequest[];
+} {
+  const direct = listBursts(requests.filter(({ placed }) => placed.route === undefined));
+  const found = others.flatMap(({ traits: { name }, outages, history }) => {
+    const trouble = [...outages, ...listTerminations(history)];
+    // A status shows that the controller was there to send it.
+    const isLost = (request: FailedRequest): boolean =>
+      request.placed.route?.controller === name &&
+      trouble.some((span) => isNear(request, span)) &&
+      (request.error === "refused" ||
+        (["cut", "timeout"].includes(request.error) &&
+          !direct.some((span) => isNear(request, span))));
+    if (!isCommon(requests, isLost)) return [];
+    const lost = requests.filter(isLost);
+    const route = lost[0]?.placed.route?.name ?? "";
+    const text = lost.some((request) => outages.some((span) => isNear(request, span)))
+      ? say`Likely cause: ${route} failed while its controller ${name} had no ready pod. Fix the controller, or leave it out with --set workloads=all,-${name}.`
+      : say`Likely cause: ${route} failed while a pod of its controller ${name} was terminating. Give the controller time to drain, or leave it out with --set workloads=all,-${name}.`;
+    return [{ text, lost }];
+  });
+  const explained = new Set(found.flatMap(({ lost }) => lost));
+  return {
+    causes: found.map(({ text }) => ({ id: "route-controller", text, patch: "" })),
+    rest: requests.filter((request) => !explained.has(request)),
+  };
+}
+
+/** Whether its error pages may only pass on another workload's failure. */
+export function mayBeSecondHand(failure: Failure): boolean {
+  const answers = failure.requests.filter(({ error }) => error === "answer");
+  return (
+    answers.length > 0 &&
+    isMostlyWithin(
+      answers,
+      failure.others.flatMap((other) => listTrouble(other, failure)),
+    )
+  );
+}
+
+export function explainByOthers(failure: Failure): readonly Cause[] {
+  const { traits, type, others } = failure;
+  const suspects = others.filter((other) => type === undefined || isLogged(other, failure));
+  const outlasted = suspects.filter((other) => outlastsRestart(failure, other));
+  if (outlasted.length > 0) {
+    const text = say`Likely cause: ${traits.name} began to fail when ${nameLikeliest(outlasted, failure)} restarted, and did not recover with it. Make it reconnect after a lost connection.`;
+    return [{ id: "no-reconnect", text, patch: "" }];
+  }
+  const requests = failure.requests.filter(
+    ({ pods, error }) => type === undefined || (pods !== "none" && error === "answer"),
+  );
+  const failing = suspects.filter((other) => isMostlyWithin(requests, listTrouble(other, failure)));
+  if (failing.length === 0) return [];
+  const names = nameLikeliest(failing, failure);
+  const text = failing.every(({ outages }) => isMostlyWithin(requests, outages))
+    ? say`Likely cause: ${traits.name} failed while ${names} had no ready pod. Fix that first.`
+    : say`Likely cause: ${traits.name} failed while requests to ${names} failed too. Fix that first.`;
+  return [{ id: "other-workload", text, patch: "" }];
+}
+
+function nameLikeliest(candidates: readonly Course[], failure: Failure): Text {
+  const logged = candidates.filter((other) => isLogged(other, failure));
+  return abbreviateList((logged.length > 0 ? logged : candidates).map(({ traits }) => traits.name));
+}
+
+function isLogged({ traits }: Course, { diagnoses }: Failure): boolean {
+  return diagnoses.some(({ mentions }) => mentions.includes(traits.name));
+}
+
+/** Two workloads that warm up side by side both send errors, so those count only with a log. */
+function listTrouble(other: Course, failure: Failure): readonly Span[] {
+  const failed = isLogged(other, failure) ? other.requests : other.requests.filter(isUnanswered);
+  return [...other.outages, ...listBursts(failed)];
+}
+
+function isMostlyWithin(requests: readonly Span[], spans: readonly Span[]): boolean {
+  const within = requests.filter((request) =>
+    spans.some((span) => isNear(request, span, LAG_MS / 2)),
+  );
+  return within.length > 0 && within.length >= TIGHT_SHARE * requests.length;
+}
+
+function outlastsRestart(
+  { requests, faultAtMs, history, isCrashLooping }: Failure,
+  other: Course,
+): boolean {
+  const last = listBursts(requests).at(-1);
+  const arrivalsMs = listArrivals(other.history, faultAtMs);
+  if (last === undefined || arrivalsMs.length === 0 || isCrashLooping) return false;
+  const changesMs = other.history.map(({ atMs }) => atMs);
+  const settledMs = Math.max(...changesMs);
+  return (
+    requests.some(({ isAtEnd }) => isAtEnd) &&
+    !other.requests.some(({ isAtEnd }) => isAtEnd) &&
+    other.outages.every(({ toMs }) => Number.isFinite(toMs)) &&
+    (requests[0]?.fromMs ?? 0) <= settledMs + RECONNECT_MS &&
+    last.toMs >= Math.max(...arrivalsMs) + RECONNECT_MS &&
+    // A pod that started afterwards had no connection to lose.
+    listArrivals(history, faultAtMs).every((atMs) => atMs <= settledMs)
+  );
+}

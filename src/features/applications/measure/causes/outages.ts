@@ -1,0 +1,161 @@
+// Why a workload had no ready pod, or why its pods could not be replaced.
+
+import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
+import { overlapMs } from "../../../../measure/spans.ts";
+import { say } from "../../../../text/say.ts";
+import { isUnanswered } from "./failed-requests.ts";
+import type { Cause, Failure } from "./failure.ts";
+import {
+  autoscalerPatch,
+  budgetPatch,
+  newBudget,
+  replicasPatch,
+  rolloutPatch,
+  spreadPatch,
+} from "./patches.ts";
+import { LAG_MS } from "./pod-events.ts";
+import { describeState, mayBeBoundToNode } from "./state.ts";
+
+export function explainOutage(failure: Failure): readonly Cause[] {
+  const blocking = findBlockingBudget(failure);
+  const finders = wasDown(failure)
+    ? [findOneReplica, findStoppingRollout, findOneNode, findNoBudget]
+    : [];
+  if (finders.length === 0 && failure.isStuck && blocking === null) finders.push(findOneNode);
+  const causes = [blocking, ...finders.map((find) => find(failure))];
+  // The rule that holds its pods on one node is also why no other takes them.
+  if (!causes.some((cause) => cause?.id === "one-node")) causes.push(findUnschedulable(failure));
+  return causes.filter((cause) => cause !== null);
+}
+
+function wasDown({ type, requests }: Failure): boolean {
+  return (
+    type !== undefined &&
+    requests.some((each) => each.pods === "none" || (each.pods === "unknown" && isUnanswered(each)))
+  );
+}
+
+function findBlockingBudget({ traits, type, isStuck }: Failure): Cause | null {
+  const id = "blocking-budget";
+  const budget = traits.budgets.find(({ blocks }) => blocks);
+  if (type !== "eviction" || !isStuck || budget === undefined) return null;
+  // Such a budget may be all that keeps a drain from deleting the data.
+  if (traits.hasOperator === true || (traits.replicas === 1 && describeState(traits) !== null))
+    return {
+      id,
+      text: say`Likely cause: the budget "${budget.name}" of ${traits.name} allows no eviction (${budget.setting}). It may protect data, so plan how to move that before you relax it.`,
+      patch: "",
+    };
+  return {
+    id,
+    text: say`Likely cause: the budget "${budget.name}" of ${traits.name} allows no eviction (${budget.setting}). Set maxUnavailable: 1 instead.`,
+    patch: budgetPatch(traits, budget.name),
+  };
+}
+
+function findOneReplica({ traits, type }: Failure): Cause | null {
+  const id = "one-replica";
+  const { name, kind, placement, autoscaler } = traits;
+  // A Deployment starts the new pod before it stops the old one.
+  const isSurged = type === "restart" && kind === "Deployment";
+  if (traits.replicas !== 1 || kind === "DaemonSet" || isSurged) return null;
+  const singleton = traits.rolloutStopsAll
+    ? say`Its rollout strategy suggests that two pods must not run at once.`
+    : null;
+  const objection = describeState(traits) ?? singleton;
+  if (objection !== null)
+    return {
+      id,
+      text: say`Likely cause: ${name} has one replica. ${objection} Copies may not share their data, so use the application's own failover, or leave it out with --set workloads=all,-${name}.`,
+      patch: "",
+    };
+  const isPinned = placement === "nodeName" || placement === "nodeSelector";
+  // A second replica would share the node.
+  if (isPinned && (type === "node" || type === "eviction"))
+    return {
+      id,
+      text: say`Likely cause: ${name} has one replica, which ${placement} keeps on one node. Remove that setting, and run at least two.`,
+      patch: autoscaler === undefined ? replicasPatch(traits) : "",
+    };
+  if (autoscaler !== undefined)
+    return {
+      id,
+      text: say`Likely cause: the autoscaler "${autoscaler}" runs one replica of ${name}. Raise minReplicas to 2.`,
+      patch: autoscalerPatch(traits, autoscaler),
+    };
+  return {
+    id,
+    text: say`Likely cause: ${name} has one replica. Run at least two replicas, unless it keeps state in memory or must run alone.`,
+    patch: replicasPatch(traits),
+  };
+}
+
+function findStoppingRollout({ traits, type }: Failure): Cause | null {
+  const id = "rollout-stops-all";
+  if (type !== "restart" || !traits.rolloutStopsAll) return null;
+  const state = describeState(traits);
+  // A new pod may wait for ever for the old one's volume, or write to it at the same time.
+  if (state !== null)
+    return {
+      id,
+      text: say`Likely cause: a rollout of ${traits.name} stops all old pods before a new one is ready. ${state} Keep that strategy and plan for the downtime, or leave it out with --set workloads=all,-${traits.name}.`,
+      patch: "",
+    };
+  return {
+    id,
+    text: say`Likely cause: a rollout of ${traits.name} stops all old pods before a new one is ready. If two versions may run at once, use RollingUpdate with maxUnavailable: 0.`,
+    patch: rolloutPatch(traits),
+  };
+}
+
+function findOneNode({ traits, type }: Failure): Cause | null {
+  const id = "one-node";
+  const node = findSharedNode(traits);
+  const { name, placement } = traits;
+  const isHeld = placement !== "any" && placement !== "spread";
+  // A drain moves pods that are only together by chance.
+  if (node === null || !(type === "node" || (type === "eviction" && isHeld))) return null;
+  if (mayBeBoundToNode(traits))
+    return {
+      id,
+      text: say`Likely cause: all replicas of ${name} ran on one node, ${node}. Check that their data can follow them before you spread them.`,
+      patch: "",
+    };
+  const text = isHeld
+    ? say`Likely cause: ${placement} keeps all replicas of ${name} on one node, ${node}. Remove it, and spread them over the nodes.`
+    : say`Likely cause: all replicas of ${name} ran on one node, ${node}. Spread each version over the nodes.`;
+  return { id, text, patch: spreadPatch(traits) };
+}
+
+function findNoBudget({ traits, type }: Failure): Cause | null {
+  if (type !== "eviction" || findSharedNode(traits) === null || traits.budgets.length > 0)
+    return null;
+  return {
+    id: "no-budget",
+    text: say`Likely cause: all replicas of ${traits.name} ran on one node, and no budget kept the drain from evicting them together. Add a PodDisruptionBudget.`,
+    patch: newBudget(traits),
+  };
+}
+
+function findSharedNode({ pods }: WorkloadTraits): string | null {
+  const [first] = pods;
+  return pods.length > 1 && pods.every(({ node }) => node === first?.node)
+    ? (first?.node ?? null)
+    : null;
+}
+
+/** A pod that only waited while others served did no harm. */
+function findUnschedulable({ traits, history, outages, isStuck }: Failure): Cause | null {
+  const didHarm = history.some(
+    ({ reason, state, atMs, untilMs }) =>
+      reason === "Unschedulable" &&
+      state === "starting" &&
+      (isStuck || !Number.isFinite(untilMs) || overlapMs(outages, atMs, untilMs) > LAG_MS),
+  );
+  if (!didHarm) return null;
+  return {
+    id: "unschedulable",
+    text: say`Likely cause: no node could take a new pod of ${traits.name}. Check its resource requests, placement rules and volumes.`,
+    patch: "",
+  };
+}

@@ -1,0 +1,53 @@
+// The moments in a history at which pods came, went or died.
+import type { Disruption } from "../../../../core/application/disruption.ts";
+import type { Span } from "../../../../measure/spans.ts";
+import { groupBy } from "../../../../util/group-by.ts";
+import type { PodPhase } from "../pod-history.ts";
+
+/** The API learns of a process late, and the nodes learn of the API's view later still. */
+export const LAG_MS = 2000;
+
+export function splitByPod(history: readonly PodPhase[]): readonly (readonly PodPhase[])[] {
+  return [...groupBy(history, ({ pod }) => pod).values()];
+}
+
+/** From each serving pod's deletion until it was gone. */
+export function listTerminations(history: readonly PodPhase[]): readonly Span[] {
+  return splitByPod(history).flatMap((own) =>
+    own.flatMap(({ state, atMs }, index) => {
+      if (own[index - 1]?.state !== "ready" || (state !== "terminating" && state !== "gone"))
+        return [];
+      const end = own.slice(index).find((later) => later.state !== "terminating");
+      return [{ fromMs: atMs, toMs: end?.atMs ?? Number.POSITIVE_INFINITY }];
+    }),
+  );
+}
+
+/** The times at which a new or restarted pod became ready. */
+export function listArrivals(history: readonly PodPhase[], faultAtMs: number): readonly number[] {
+  return splitByPod(history).flatMap((own) =>
+    own
+      .filter(({ state, atMs, restarts }, index) => {
+        const before = own[index - 1];
+        const isSameProcess =
+          before?.restarts === restarts && ["ready", "unready"].includes(before.state);
+        return state === "ready" && atMs > faultAtMs && !isSameProcess;
+      })
+      .map(({ atMs }) => atMs),
+  );
+}
+
+/** Whether the fault killed the pod during this phase, in which the API went on calling it ready. */
+export function isStruck(
+  { workload, pod, node, state, atMs, untilMs }: PodPhase,
+  hit: Disruption | undefined,
+  faultAtMs: number,
+): boolean {
+  if (state !== "ready" || atMs > faultAtMs || untilMs <= faultAtMs) return false;
+  if (hit?.type === "node") return hit.nodes?.includes(node) === true;
+  return hit?.type === "crash" && hit.pods?.includes(`${workload.split("/")[0]}/${pod}`) === true;
+}
+
+export function isNear(one: Span, other: Span, slackMs = LAG_MS): boolean {
+  return one.toMs >= other.fromMs - slackMs && one.fromMs <= other.toMs + slackMs;
+}

@@ -1,0 +1,43 @@
+// Keeps advice from harming a workload that may keep state.
+import type { StateSign, WorkloadTraits } from "../../../../core/application/workload-traits.ts";
+import { joinSentences } from "../../../../measure/fold/words.ts";
+import { say, type Text } from "../../../../text/say.ts";
+import { splitAdvice } from "../../../../text/sentences.ts";
+import type { Cause } from "./failure.ts";
+
+const REASONS: Readonly<Record<StateSign, Text | null>> = {
+  volume: say`It may keep data on a volume.`,
+  store: say`It looks like a database or a broker.`,
+  StatefulSet: say`As a StatefulSet, it may keep data in each pod.`,
+  emptyDir: say`It may keep data in an emptyDir.`,
+  unknown: say`Firedrill can't tell whether it keeps data.`,
+  none: null,
+};
+
+/** Older journals record only a claim, so they never show that a workload is stateless. */
+function readSign({ stateSign, hasVolumeClaim }: WorkloadTraits): StateSign {
+  return stateSign ?? (hasVolumeClaim === true ? "volume" : "unknown");
+}
+
+/** Null if nothing speaks against a second pod. */
+export function describeState(traits: WorkloadTraits): Text | null {
+  return REASONS[readSign(traits)];
+}
+
+export function mayBeBoundToNode(traits: WorkloadTraits): boolean {
+  return ["volume", "unknown"].includes(readSign(traits));
+}
+
+/** A smoother rollout of a lone database would pass the drill, and hide that its data is gone. */
+export function warnOfSecondCopy(cause: Cause, traits: WorkloadTraits): Cause {
+  const sign = readSign(traits);
+  const surges = traits.kind === "Deployment" && traits.replicas === 1 && !traits.rolloutStopsAll;
+  if (!surges || sign === "none" || sign === "unknown") return cause;
+  const { what, advice } = splitAdvice(cause.text);
+  const warning = say`Each rollout starts a second copy of ${traits.name}, which can lose or damage any data that it keeps.`;
+  return {
+    id: cause.id,
+    text: joinSentences(joinSentences(what, warning), advice),
+    patch: sign === "emptyDir" ? cause.patch : "",
+  };
+}

@@ -1,0 +1,136 @@
+// Journals the events and logs of the workloads that a run failed. No verdict depends on them.
+import type { KubeClient } from "../../../../core/kube/client.ts";
+import { SAMPLE } from "../../../../core/probe.ts";
+import { type ProbeRow, type RunEvent } from "../../../../core/records/event.ts";
+import { type Journal, readJournal } from "../../../../journal/journal.ts";
+import { foldRun } from "../../../../measure/fold/fold.ts";
+import type { RunObserver } from "../../../../runner/run/observer.ts";
+import type { RunOptions } from "../../../../runner/run-options.ts";
+import { say } from "../../../../text/say.ts";
+import { bestEffort } from "../../../../util/attempt.ts";
+import { deadline, wallNow } from "../../../../util/clock.ts";
+import {
+  type PodChange,
+  type WorkloadDiagnosed,
+  type WorkloadWatched,
+} from "../../core/records.ts";
+import { diagnoseWorkload } from "./diagnose-workload.ts";
+import { type PodLog, readPodLog } from "./pod-log.ts";
+
+const READ_WITHIN_MS = 8000;
+const MAX_WORKLOADS = 20;
+const MAX_SAVED_LOGS = 2;
+
+interface Followed extends WorkloadWatched {
+  readonly pods: Map<string, PodChange>;
+  /** The terminating pods whose logs were asked for. */
+  readonly asked: Set<string>;
+  readonly savedLogs: Map<string, PodLog>;
+  hasFailures: boolean;
+}
+
+export function observeFailures({
+  target: { kube, throwAway },
+}: RunOptions): RunObserver | undefined {
+  if (kube === null) return undefined;
+  const collector = new EvidenceCollector(kube, throwAway);
+  return {
+    onEvent: (event) => collector.note(event),
+    start: ({ journal }, resources) => {
+      resources.use(collector);
+      return { beforeVerdict: (signal) => bestEffort(collector.record(journal, signal)) };
+    },
+  };
+}
+
+class EvidenceCollector implements Disposable {
+  readonly #kube: KubeClient;
+  readonly #isDisposable: boolean;
+  readonly #sinceMs = wallNow().getTime();
+  readonly #workloads = new Map<string, Followed>();
+  readonly #ended = new AbortController();
+  #rows: readonly ProbeRow[] = [];
+
+  constructor(kube: KubeClient, isDisposable: boolean) {
+    this.#kube = kube;
+    this.#isDisposable = isDisposable;
+  }
+
+  [Symbol.dispose](): void {
+    this.#ended.abort();
+  }
+
+  note({ type, data }: RunEvent): void {
+    if (type === "workload.watched" && data.role !== undefined)
+      this.#workloads.set(data.traits.name, {
+        ...data,
+        pods: new Map(),
+        asked: new Set(),
+        savedLogs: new Map(),
+        hasFailures: false,
+      });
+    if (type === "probes.started") this.#rows = data.rows;
+    if (type === "aborted" && (data.by === "stop" || data.by === "signal")) this.#ended.abort();
+    if (type === "pods.changed")
+      for (const change of data.changes)
+        this.#workloads.get(change.workload)?.pods.set(change.pod, change);
+    for (const workload of this.#workloads.values()) {
+      if (type === "samples" && workload.probes.includes(this.#rows[data.row]?.probe ?? ""))
+        workload.hasFailures ||= data.shots.some(
+          ([, code]) => code !== SAMPLE.ok && code !== SAMPLE.notSampled,
+        );
+      if (workload.hasFailures && this.#isDisposable) this.#saveLogs(workload);
+    }
+  }
+
+  /** A pod's log vanishes with it. */
+  #saveLogs({ traits, pods, asked, savedLogs }: Followed): void {
+    const save = async (pod: string): Promise<void> => {
+      using limit = deadline(
+        say`reading the pods' events and logs`,
+        READ_WITHIN_MS,
+        this.#ended.signal,
+      );
+      const log = await readPodLog(this.#kube, traits, pod, limit.signal);
+      if (log !== null) savedLogs.set(pod, log);
+    };
+    for (const { pod, state } of pods.values()) {
+      if (state !== "terminating" || asked.has(pod) || asked.size >= MAX_SAVED_LOGS) continue;
+      asked.add(pod);
+      void bestEffort(save(pod));
+    }
+  }
+
+  async record(journal: Journal, signal: AbortSignal): Promise<void> {
+    if (this.#workloads.size === 0 || this.#ended.signal.aborted || signal.aborted) return;
+    const { workloads = [] } = foldRun(readJournal(journal.file).events, {
+      head: "",
+      problem: null,
+    });
+    const failed = workloads
+      .filter(({ verdict }) => verdict === "missed")
+      .flatMap(({ name }) => this.#workloads.get(name) ?? [])
+      .slice(0, MAX_WORKLOADS);
+    using limit = deadline(say`reading the pods' events and logs`, READ_WITHIN_MS, signal);
+    const diagnosed = await Promise.all(failed.map((each) => this.#diagnose(each, limit.signal)));
+    for (const data of diagnosed) journal.append({ type: "workload.diagnosed", data });
+  }
+
+  async #diagnose(
+    { traits, pods, savedLogs }: Followed,
+    signal: AbortSignal,
+  ): Promise<WorkloadDiagnosed> {
+    const request = {
+      kube: this.#kube,
+      isDisposable: this.#isDisposable,
+      sinceMs: this.#sinceMs,
+      traits,
+      others: [...this.#workloads.values()]
+        .map((each) => each.traits)
+        .filter((each) => each !== traits),
+      pods: [...pods.values()],
+      savedLogs,
+    };
+    return { workload: traits.name, pods: await diagnoseWorkload(request, signal) };
+  }
+}

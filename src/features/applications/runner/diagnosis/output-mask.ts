@@ -1,0 +1,70 @@
+// Makes the output of a namespace's pods fit for a journal.
+import type { KubeClient } from "../../../../core/kube/client.ts";
+import { type KubeResource, type Pod } from "../../../../core/kube/objects.ts";
+import { retryRead } from "../../../../core/patient-read.ts";
+import { isObject } from "../../../../util/json.ts";
+import type { ManifestObject } from "../../deploy/documents.ts";
+import { createMask, findManifestSecrets, findValueSecrets } from "../../deploy/secrets.ts";
+
+/** Returns short lines without secrets or control characters. */
+export type OutputMask = (output: string) => readonly string[];
+
+const MAX_LINE_LENGTH = 300;
+/** A value may hold spaces and quotes, so the rest of its line goes too. */
+const NAMED_SECRET =
+  /((?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|key|cookie|authorization|session(?:_?id)?|signature)[\\"']{0,3} {0,3}[:=]|\bpassword is |\bbearer ).*/i;
+const KEY_LIKE =
+  /[\w+/]{22,}={1,2}|\w{32,}|[A-Za-z0-9+/]{60,}|\bA[KS]IA\w{16}|\b(?:sk|xox.|glpat)[-_][\w-]{16,}/g;
+const URL_LOGIN = /:\/\/[^\s/]+@/g;
+/** A setting in a command line, or in a file that a Secret or ConfigMap holds. */
+const SECRET_SETTING =
+  /(?:pass(?:word|wd)?|secret|token|key|masterauth)["']?[ :=]{1,4}["']?([^\s"',;]{6,})/gi;
+
+/** Throws if it can't learn the secrets. `vanished` are pods that the API may no longer list. */
+export async function readOutputMask(
+  kube: KubeClient,
+  namespace: string,
+  vanished: readonly Pod[],
+  signal: AbortSignal,
+): Promise<OutputMask> {
+  const list = async (resource: KubeResource): Promise<readonly ManifestObject[]> =>
+    (await retryRead(() => kube.list<ManifestObject>(resource, { namespace }, signal), signal))
+      .items;
+  const [secrets, maps, listed] = await Promise.all([
+    list("secrets"),
+    list("configmaps"),
+    list("pods"),
+  ]);
+  const pods: readonly Pod[] = [...listed, ...vanished];
+  // The items of a list have no kind.
+  const values = findManifestSecrets([
+    ...secrets
+      .filter((each) => each["type"] !== "helm.sh/release.v1")
+      .map((each) => ({ ...each, kind: "Secret" })),
+    ...pods.map((each) => ({ ...each, apiVersion: "v1", kind: "Pod" })),
+  ]);
+  const commands = pods
+    .flatMap(({ spec }) => [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])])
+    .map(({ command = [], args = [] }) => [...command, ...args].join(" "));
+  const settings = maps.map((each) => each["data"]).filter(isObject);
+  const embedded = [...values, ...commands, ...settings.flatMap(Object.values).map(String)]
+    .flatMap((text) => [...text.matchAll(SECRET_SETTING)])
+    .map(([, value = ""]) => value);
+  const mask = createMask([...values, ...embedded, ...findValueSecrets(settings)]);
+  return (output) =>
+    mask(output)
+      .split("\n")
+      .map(cleanLine)
+      .filter((line) => line !== "");
+}
+
+function cleanLine(line: string): string {
+  const clean = line
+    .slice(0, 10 * MAX_LINE_LENGTH)
+    .replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, " ")
+    .replace(NAMED_SECRET, "$1[redacted]")
+    .replaceAll(URL_LOGIN, "://[redacted]@")
+    .replaceAll(KEY_LIKE, "[redacted]")
+    .trimEnd();
+  return clean.length > MAX_LINE_LENGTH ? `${clean.slice(0, MAX_LINE_LENGTH)}…` : clean;
+}
