@@ -1,7 +1,7 @@
 // The loss of a node says nothing about workloads that have no pod on it, so they are drilled in
 // groups that share a worker.
 
-import { clientPorts } from "../../../core/application/ports.ts";
+import { isForClients } from "../../../core/application/client-services.ts";
 import { findRole, isSpared, type RoleChoice } from "../../../core/application/roles.ts";
 import {
   type AppWorkload,
@@ -64,7 +64,8 @@ export async function readNodeGroups(
     ? { earnsRun: ({ controller }) => !includeWorkers || controller?.kind !== "daemonsets" }
     : {
         spared: deployed.filter(({ name }) => !isJudged(name)),
-        earnsRun: ({ services }) => services.flatMap(clientPorts).length > 0,
+        earnsRun: ({ services, pods }) =>
+          !includeWorkers || services.some((each) => isForClients(each, services, pods[0])),
       };
   const workers = nodes.items.map(({ metadata }) => metadata.name);
   const names = new Set([...targets, ...named, ...deployed].map(({ name }) => name));
