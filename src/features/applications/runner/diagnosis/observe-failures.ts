@@ -30,10 +30,10 @@ interface Followed extends WorkloadWatched {
 }
 
 export function observeFailures({
-  target: { kube, throwAway },
+  target: { kube, environment },
 }: RunOptions): RunObserver | undefined {
   if (kube === null) return undefined;
-  const collector = new EvidenceCollector(kube, throwAway);
+  const collector = new EvidenceCollector(kube, environment === "disposable");
   return {
     onEvent: (event) => collector.note(event),
     start: ({ journal }, resources) => {
