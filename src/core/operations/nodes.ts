@@ -98,6 +98,7 @@ export const nodeOperations = [
       /** Null uses each pod's own grace period. */
       gracePeriodSeconds: z.number().int().min(0).nullable(),
       timeoutMs: z.number().positive(),
+      endsAtCrashLoop: z.literal(true).exactOptional(),
       /** Absent if empty, so that other drains keep their digest. */
       staying: z
         .array(z.object({ pod: z.string(), why: z.enum(["spared", "waiting"]) }))

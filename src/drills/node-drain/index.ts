@@ -156,6 +156,7 @@ export const nodeDrain = defineDrill({
           gracePeriodSeconds,
           timeoutMs,
           ...(staying.length > 0 && { staying }),
+          ...(params.workloads !== undefined && { endsAtCrashLoop: true as const }),
         },
       ],
       recovers: [],

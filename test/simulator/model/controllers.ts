@@ -254,7 +254,7 @@ function scale(cluster: Cluster, kind: "deployments" | "statefulsets", workload:
   const { kube, plane } = cluster;
   const { namespace = "", name, generation } = workload.metadata;
   const { replicas = 1, selector } = workload.spec ?? {};
-  rollOut(cluster, workload, selectPods(cluster, namespace, selector));
+  const rollout = rollOut(cluster, workload, selectPods(cluster, namespace, selector));
   const pods = selectPods(cluster, namespace, selector);
   const create = (podName: string, ownerKind: string, spec: object) => {
     if (!admitPod(cluster, ownerKind, namespace, name)) return;
@@ -284,6 +284,7 @@ function scale(cluster: Cluster, kind: "deployments" | "statefulsets", workload:
   }
   update(cluster, kind, workload, {
     status: {
+      ...rollout,
       observedGeneration: generation,
       availableReplicas: pods.filter(isPodHealthy).length,
       updatedReplicas: replicas - live.filter((pod) => isOutdated(pod, workload)).length,

@@ -17,10 +17,18 @@ export function isOutdated({ metadata }: Pod, workload: Workload): boolean {
   return Object.entries(annotations).some(([key, value]) => metadata.annotations?.[key] !== value);
 }
 
-export function rollOut({ kube }: Cluster, workload: Workload, pods: readonly Pod[]): void {
+/** Returns what it adds to the workload's status. */
+export function rollOut(
+  { kube, traits }: Cluster,
+  workload: Workload,
+  pods: readonly Pod[],
+): Workload["status"] {
   const { replicas = 1, strategy } = workload.spec ?? {};
-  if (pods.filter(isPodHealthy).length < replicas) return;
+  if (pods.filter(isPodHealthy).length < replicas) return {};
   const old = pods.filter((pod) => isOutdated(pod, workload));
+  if (old.length > 0 && traits.habits[workload.metadata.name]?.hasNoRoomToSurge)
+    return { conditions: [{ type: "ReplicaFailure", status: "True", message: "exceeded quota" }] };
   for (const { metadata } of strategy?.type === "Recreate" ? old : old.slice(0, 1))
     kube.drop("pods", metadata.namespace, metadata.name);
+  return {};
 }

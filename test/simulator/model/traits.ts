@@ -5,6 +5,8 @@ export type Need = "nothing" | "api" | "provider";
 
 export interface Habit {
   readonly startMs?: number;
+  /** A quota refuses the new pod of a rollout, so the old ones stay. */
+  readonly hasNoRoomToSurge?: true;
   /** Every container that starts from now on crashes after this long. */
   readonly crashesAfterMs?: number;
   /** The app that it depends on. It answers with errors while that has no ready pod. */

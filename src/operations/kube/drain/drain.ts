@@ -12,11 +12,13 @@ import { planDrain } from "./plan.ts";
 import { followNode, type PodEviction, podEviction } from "./pods.ts";
 import { type EvictionOutcome, requestEviction } from "./request-eviction.ts";
 import { buildDrainResult, type DrainResult, type NodeDrained } from "./result.ts";
+import { watchReplacements } from "./watch-replacements.ts";
 
 export type { DrainResult } from "./result.ts";
 
 export interface DrainOptions extends DrainConsent {
   readonly staying?: readonly StayingPod[] | undefined;
+  readonly endsAtCrashLoop?: true;
   /** Use plain deletes, which bypass budgets. */
   readonly disableEviction: boolean;
   /** Null uses each pod's own. */
@@ -86,6 +88,7 @@ export async function drainNodes(
     tuning,
   );
   onBudgetChange = lanes.changed;
+  using _replacements = options.endsAtCrashLoop && watchReplacements(kube, all, bell.ring);
   await evictAll(
     { kube, all, lanes, isOver, bell, endsMs: startedMs + options.timeoutMs, options },
     signal,
