@@ -425,6 +425,8 @@ interface Note extends FromMessage {
   readonly text: string;
   /** Set if the auto-undo timer of the step with this name fired and did all of its work. */
   readonly undoneByTimer?: { readonly name: string; readonly at: string };
+  /** The service has had its time to recover, although `recoverWithin` has not passed. */
+  readonly hasWaitedEnough?: true;
 }
 
 export interface GuardChecked extends FromMessage {

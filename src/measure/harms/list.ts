@@ -24,7 +24,10 @@ import { roundMs, type Timeline } from "../timeline.ts";
 /** Probes stop a little before or after the runner's wait. */
 const WAIT_SLACK_MS = 1000;
 
-type Seen = Pick<Collected, "steps" | "data" | "ledgers" | "aborted" | "diedBeforeFinish">;
+type Seen = Pick<
+  Collected,
+  "steps" | "data" | "ledgers" | "aborted" | "diedBeforeFinish" | "notes"
+>;
 
 export function listHarms(seen: Seen, evidence: Evidence): readonly Harm<Text>[] {
   const faults = evidence.windows.filter(({ isFault }) => isFault);
@@ -105,13 +108,14 @@ function isFailingAtEnd(
   return lastFailureMs >= untilMs - holdMs && lastFailureMs - last.fromMs >= holdMs;
 }
 
-/** Whether the service had all of `recoverWithin` after the last step and undo. */
+/** Whether the service had its time, by default `recoverWithin`, after the last step and undo. */
 function hasWaited(
-  { steps, aborted, diedBeforeFinish }: Seen,
+  { steps, aborted, diedBeforeFinish, notes }: Seen,
   { untilMs, series }: Timeline,
   { rules }: Evidence,
 ): boolean {
   if (aborted !== null || diedBeforeFinish) return false;
+  if (notes.some(({ hasWaitedEnough }) => hasWaitedEnough === true)) return true;
   const doneMs = Math.max(
     ...steps.flatMap(({ finished, undone }) => [finished?.atMs ?? 0, undone?.atMs ?? 0]),
   );

@@ -35,9 +35,10 @@ export async function measureRecovery(
   const settledByMs = journal.nowMs() + playbook.after.recoverWithinMs + playbook.after.soakMs;
   using deadlock = watchDeadlock(context.target.kube, baseline);
   const isCutShort = (): boolean => endedEarly || broken || byUser.aborted;
+  let isProbing = true;
   using recovery = isCutShort()
     ? undefined
-    : hooks.find((each) => each.watchRecovery)?.watchRecovery?.(context);
+    : hooks.find((each) => each.watchRecovery)?.watchRecovery?.(context, () => isProbing);
   const hopeless = AbortSignal.any([deadlock.signal, recovery?.hopeless ?? deadlock.signal]);
   // Lost writes can be counted only once etcd is back, and a real cluster's state is worth a wait.
   const mayHurry = measure.sentinel === null && context.target.environment === "disposable";
@@ -53,6 +54,7 @@ export async function measureRecovery(
     );
   if (!isCutShort() && !hopeless.aborted)
     await awaitEnoughRequests(playbook.objectives, journal, settledByMs, signal);
+  isProbing = false;
   // Stop before the data checks: etcd serves no writes while a member hashes its data, which takes
   // seconds for gigabytes.
   await withGrace(byUser, Math.max(graceMs, LAST_SAMPLES_MS), measure.stop);

@@ -51,7 +51,10 @@ export interface RunHooks {
   /** Whether an inconclusive proof is final, so that the step stops polling. */
   readonly isFinalProof?: StepContext["isFinalProof"];
   /** Called after the undo, unless the run was cut short. A run has at most one such watch. */
-  readonly watchRecovery?: (context: StepContext) => RecoveryWatch | undefined;
+  readonly watchRecovery?: (
+    context: StepContext,
+    isProbing: () => boolean,
+  ) => RecoveryWatch | undefined;
   /** The recovery is measured. Not called if the run ended early or its target is gone. */
   readonly afterRecovery?: () => Promise<void>;
   /** Called however the run ended, while it still holds its claim on the cluster. */

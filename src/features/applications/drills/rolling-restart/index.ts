@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { SELECTION_HELP, selectionField } from "../../../../core/application/selection.ts";
+import { findStateSign } from "../../../../core/application/state-sign.ts";
 import {
   type AppWorkload,
   READ_APPLICATION,
@@ -23,7 +24,6 @@ import { unproved } from "../../../../drills/shared/unproved.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { counted, say } from "../../../../text/say.ts";
 import { formatDuration } from "../../../../util/duration.ts";
-import { isStore } from "./is-store.ts";
 
 type Fingerprint = { readonly oldPods: readonly string[] };
 
@@ -134,7 +134,7 @@ function canRestart({ controller }: AppWorkload): boolean {
 
 function findPart(workload: AppWorkload): "worker" | "store" | undefined {
   if (workload.services.length === 0) return "worker";
-  return isStore(workload) ? "store" : undefined;
+  return ["volume", "store", "StatefulSet"].includes(findStateSign(workload)) ? "store" : undefined;
 }
 
 /** Their old pods may still be stopping, but the operation saw their new ones ready. */

@@ -33,7 +33,8 @@ export const observeReplicas: ObserveRun = ({ playbook, target: { kube } }) => {
         await holdsWithin(FIRST_LIST_WITHIN_MS, replicas.isCurrent, run.stop.signal);
         replicas.flush();
       },
-      watchRecovery: (context) => replicas && watchRecovery(replicas, context),
+      watchRecovery: (context, isProbing) =>
+        replicas && watchRecovery(replicas, context, isProbing),
       beforeVerdict: async () => {
         if (hasSettled) return;
         for (const reading of replicas?.read() ?? [])

@@ -2,6 +2,7 @@
 
 import { createError } from "../../../../core/errors.ts";
 import type { Playbook } from "../../../../core/playbook.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { Journal } from "../../../../journal/journal.ts";
 import { appendIfPossible } from "../../../../runner/acts.ts";
 import type { RecoveryWatch } from "../../../../runner/run/observer.ts";
@@ -34,7 +35,12 @@ const STATUSES: Readonly<Record<ReplicaState, WorkloadSettled["status"]>> = {
 
 type Run = Pick<StepContext, "playbook" | "live" | "journal">;
 
-export function watchRecovery(replicas: FollowedReplicas, run: Run): RecoveryWatch {
+/** `isProbing` turns false once the probes have stopped, because they look down from then on. */
+export function watchRecovery(
+  replicas: FollowedReplicas,
+  run: Run,
+  isProbing: () => boolean,
+): RecoveryWatch {
   const { journal } = run;
   const hopeless = new AbortController();
   const listIn = (...states: readonly ReplicaState[]): readonly string[] =>
@@ -42,18 +48,25 @@ export function watchRecovery(replicas: FollowedReplicas, run: Run): RecoveryWat
   let hopefulAtMs = journal.nowMs();
   const giveUp = (why: Message): void => hopeless.abort(createError("NOT_ACCOMPLISHED", why));
   const timer = every(CHECK_EVERY_MS, () => {
+    if (hopeless.signal.aborted) return;
     const isRecovering = listIn("short", "settling", "unread").length > 0;
-    const down = [...new Set([...listIn("stalled"), ...listFailingRequests(run)])];
+    const down = [
+      ...new Set([...listIn("stalled"), ...(isProbing() ? listFailingRequests(run) : [])]),
+    ];
     if (isRecovering || down.length === 0) hopefulAtMs = journal.nowMs();
     if (isRecovering) return;
     const downMs = journal.nowMs() - hopefulAtMs;
     const looping = listIn("crash-looping");
     if (looping.length > 0 && (down.length === 0 || downMs >= BESIDE_CRASH_LOOP_MS))
       giveUp(say`pods of ${abbreviateList(looping)} keep crashing`);
-    else if (downMs >= patienceMs(run.playbook))
-      giveUp(
-        say`all pods have been running for ${formatDuration(patienceMs(run.playbook))}, but ${abbreviateList(down)} did not recover`,
-      );
+    else if (downMs >= patienceMs(run.playbook)) {
+      const text = say`all pods have been running for ${formatDuration(patienceMs(run.playbook))}, but ${abbreviateList(down)} did not recover`;
+      appendIfPossible(journal, {
+        type: "note",
+        data: { kind: "evidence", hasWaitedEnough: true, ...recordField("text", text) },
+      });
+      giveUp(say`${abbreviateList(down)} did not recover`);
+    }
   });
   const findMissing = (): Message | null => {
     const awaited = listIn("short", "stalled", "settling", "crash-looping", "unread");
