@@ -108,6 +108,6 @@ function findingProperties({ next, ...finding }: Finding, index: number): Pairs 
   const step = next && [next.text, next.line ?? [], next.commands].flat().join("\n");
   return Object.entries({ ...finding, next: step }).flatMap(
     ([field, value]): Pairs =>
-      value === null ? [] : [[`firedrill.finding.${index + 1}.${field}`, value]],
+      value === null ? [] : [[`firedrill.finding.${index + 1}.${field}`, String(value)]],
   );
 }

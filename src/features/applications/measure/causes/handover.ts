@@ -61,7 +61,7 @@ function hasWarmUp(failure: Failure): boolean {
   if (requests.some(({ isAtEnd }) => isAtEnd)) return false;
   const isOwn = !mayBeSecondHand(failure);
   // A kept connection stays with its old pod.
-  const fresh = requests.filter(({ placed }) => placed.connection === "new");
+  const fresh = requests.filter(({ placed }) => placed.connection !== "kept");
   const suspects = fresh.filter((request) => {
     if (request.error === "answer" || request.error === "other")
       return isOwn && request.code !== SAMPLE.dns;
