@@ -15,8 +15,9 @@ const MAX_REPLY_BYTES = 4096;
 const STARTUP = "\0\x03\0\0user\0firedrill\0database\0postgres\0\0";
 /** Class 53 is a lack of resources, 57 a start or shutdown, 58 a system error. */
 const POSTGRES_UNAVAILABLE = /^5[378]/;
-/** PgBouncer gives nearly all its errors the same code. */
-const POOLER_UNAVAILABLE = /no more connections|shutting down|cannot connect/;
+/** PgBouncer and Pgpool give nearly all their errors one code. */
+const POOLER_UNAVAILABLE =
+  /no more connections|shutting down|cannot connect|login has been failing|query_wait_timeout|not accepting/;
 const REDIS_SERVING = /^(\+PONG|-NOAUTH|-NOPERM|-ERR unknown command)/;
 
 const GREETINGS: Readonly<Record<string, Greeting>> = {

@@ -1,5 +1,6 @@
 // The health check of gRPC (grpc.health.v1), on new and on kept connections.
 import * as http2 from "node:http2";
+import * as querystring from "node:querystring";
 import { SAMPLE } from "../../core/probe.ts";
 import {
   type Attempt,
@@ -82,7 +83,7 @@ function checkHealth(
       stream.rstCode === http2.constants.NGHTTP2_REFUSED_STREAM || isRace?.(reply.error) === true;
     if (!(reply.headers === null && isUntaken && attempt.repeat())) judge(request, reply, attempt);
   });
-  stream.end(encodeCheck(url.pathname.slice(1)));
+  stream.end(encodeCheck(querystring.unescape(url.pathname.slice(1))));
 }
 
 /** HTTP/2 forbids the headers that describe an HTTP/1 connection. */
@@ -101,7 +102,7 @@ function listHeaders({ headers }: Request, url: URL): http2.OutgoingHttpHeaders 
 
 /** Field 1 is the service's name, after its length in groups of seven bits. */
 function encodeCheck(service: string): Buffer {
-  const { length } = service;
+  const length = Buffer.byteLength(service);
   const size = length < 128 ? [length] : [128 + (length % 128), Math.floor(length / 128)];
   const message = Buffer.concat([
     Buffer.alloc(PREFIX_BYTES),

@@ -99,6 +99,9 @@ test.each([
   ["postgres", postgresError("57P03", "the database system is starting up"), other],
   ["postgres", postgresError("53300", "sorry, too many clients already"), other],
   ["postgres", postgresError("08P01", "no more connections allowed"), other],
+  ["postgres", postgresError("08P01", "server login has been failing, try again later"), other],
+  ["postgres", postgresError("08P01", "query_wait_timeout"), other],
+  ["postgres", postgresError("XX000", "pgpool is not accepting any new connections"), other],
   ["postgres", "ERROR\r\n", other],
   ["redis", "+PONG\r\n", ok],
   ["redis", "-NOAUTH Authentication required.\r\n", ok],
@@ -136,6 +139,19 @@ test.each([
   const { url } = await grpcServer(answers);
   const send = await openClient({ url, status });
   expect(await send()).toEqual([code]);
+});
+
+test("gRPC gets a service's name as it was before the URL escaped it", async () => {
+  let message = "";
+  const server = http2.createServer((request, response) => {
+    request.on("data", (chunk) => {
+      message += chunk;
+    });
+    request.on("end", () => response.end());
+  });
+  const send = await openClient({ url: `grpc://${await listen(server)}/shop%2Fcart` });
+  await send();
+  expect(message).toBe("\0\0\0\0\x0b\x0a\x09shop/cart");
 });
 
 test.each(["close", "destroy"] as const)("a server may %s an idle gRPC connection", async (end) => {
