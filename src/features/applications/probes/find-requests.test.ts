@@ -255,6 +255,77 @@ test.each([
   });
 });
 
+test("a Gateway is entered at its proxy, though its control plane has the same label", async () => {
+  const owner = { "gateway.networking.k8s.io/gateway-name": "main" };
+  const listeners = [{ name: "http", port: 80, protocol: "HTTP" }];
+  const { asked } = await find([
+    ...WEB,
+    ...pods("contour"),
+    service("contour-main", "xds:8001", {}, owner),
+    ...pods("envoy"),
+    service("envoy-main", "http-80:80:8080", {}, owner),
+    object("gateways.gateway.networking.k8s.io", "main", {
+      spec: { gatewayClassName: "contour", listeners },
+    }),
+    object("httproutes.gateway.networking.k8s.io", "web", {
+      spec: {
+        parentRefs: [{ name: "main" }],
+        rules: [{ backendRefs: [{ name: "web", port: 80 }] }],
+      },
+    }),
+  ]);
+  expect(listUrls(asked["HTTPRoute shop/web"])[0]).toBe("http://envoy-main:80/");
+});
+
+test.each([
+  ["nginx.ingress.kubernetes.io/limit-rps", "10", false],
+  ["nginx.ingress.kubernetes.io/limit-rps", "500", true],
+  ["nginx.ingress.kubernetes.io/limit-rpm", "500", false],
+  ["nginx.ingress.kubernetes.io/limit-rpm", "0", true],
+  ["haproxy.org/rate-limit-requests", "500", false],
+  ["konghq.com/plugins", "cors,rate-limiting", false],
+  ["traefik.ingress.kubernetes.io/router.middlewares", "shop-ratelimit@kubernetescrd", false],
+  ["traefik.ingress.kubernetes.io/router.middlewares", "shop-gzip@kubernetescrd", true],
+])("a route with %s: %s is asked: %s", async (key, value, isAsked) => {
+  const { asked } = await find([...WEB, ...TRAEFIK, ingress({}, { [key]: value })]);
+  expect(ROUTE in asked).toBe(isAsked);
+});
+
+test.each([
+  [{}, false],
+  [{ preStop: { sleep: { seconds: 5 } } }, true],
+])("with the hooks %j, a route may ask the readiness page: %s", async (lifecycle, isAsked) => {
+  const web = pods("web", { lifecycle, readinessProbe: { httpGet: { path: "/ready", port: 80 } } });
+  const { asked } = await find([...web, service("web", "http:80"), ...TRAEFIK, ingress()]);
+  expect(listUrls(asked[ROUTE]).includes("http://edge:80/ready")).toBe(isAsked);
+});
+
+test("a controller's ports may be named after their numbers", async () => {
+  const edge = [
+    ...pods("edge", { image: "haproxy-ingress" }),
+    service("edge", "http-81:81 https-444:444"),
+  ];
+  const { asked } = await find([...WEB, ...edge, ingress()]);
+  expect(listUrls(asked[ROUTE])[0]).toBe("http://edge:81/");
+});
+
+test("a controller's Service that forwards MySQL is no entrance", async () => {
+  const forwarder = service("edge-tcp", "3306-tcp:3306", { type: "LoadBalancer" });
+  const { asked } = await find([...WEB, ...TRAEFIK, forwarder, ingress()]);
+  expect(Object.values(asked).flatMap(listUrls).join()).not.toContain("3306");
+  expect(listUrls(asked[ROUTE])[0]).toBe("http://edge:80/");
+});
+
+test("a controller that may get no bare connection is asked for its front page", async () => {
+  const { asked } = await find([
+    ...WEB,
+    ...pods("edge", { image: "traefik" }),
+    service("edge", "web:80 ssh:22"),
+    ingress({ defaultBackend: to("web").backend }),
+  ]);
+  expect(listUrls(asked["shop/edge"])[0]).toBe("http://edge:80/");
+});
+
 test("absent routes are no gap, and forbidden ones refuse nothing", async () => {
   expect((await find(WEB, {}, 404)).row("web")?.untested).toBeUndefined();
   expect((await find(WEB, {}, 403)).row("web")?.untested).toHaveLength(1);
@@ -328,8 +399,25 @@ test.each([
   expect([urls[0], urls.at(-1)]).toEqual([url, expect.stringMatching(/^tcp:/)]);
 });
 
-test("MySQL gets no connection, on whichever port", async () => {
-  const { row } = await find([...pods("db", { image: "mariadb:11" }), service("db", ":7")]);
+test.each([
+  [":3000", { image: "todo-mysql-api" }],
+  [":3000", { readinessProbe: { exec: { command: ["pg_isready", "-h", "db"] } } }],
+  ["api:3000 grpc:9000", {}],
+])("an application with ports %s and %j can still get HTTP", async (ports, container) => {
+  const { asked } = await find([...pods("app", container), service("app", ports)]);
+  expect(listUrls(asked["shop/app"])).toContain("http://app:3000/");
+});
+
+test.each([
+  [":7", { image: "mariadb:11" }],
+  [":7", { image: "bitnami/mariadb-galera" }],
+  [":7", { image: "rhel9/mysql-80" }],
+  [":7", { image: "mysql/community-server" }],
+  [":7", { livenessProbe: { exec: { command: ["mysqladmin", "ping"] } } }],
+  ["rw:6446", {}],
+  ["proxy:6033", {}],
+])("MySQL on %s of %j gets no connection", async (ports, container) => {
+  const { row } = await find([...pods("db", container), service("db", ports)]);
   expect(row("db")).toMatchObject({
     probes: [],
     isWorker: true,

@@ -22,8 +22,10 @@ const SIGNS: readonly Signs[] = [
   {
     protocol: "mysql",
     name: /mysql|mariadb/,
-    numbers: [3306, 33_060],
-    program: /mysql|mariadb|^percona(?:-server|-xtradb-cluster)?$/,
+    // ProxySQL and MySQL Router have ports of their own.
+    numbers: [3306, 33_060, 6033, 6446, 6447],
+    program:
+      /(?:mysqld?|mariadb)(?:-?(?:admin|server|router|galera|cluster|\d+))?(?![\w-])|^(?:percona(?:-server|-xtradb-cluster)?|community-(?:server|router)|proxysql|maxscale)$/,
   },
   { protocol: "grpc", name: /grpc(?!-?web)/, numbers: [50_051] },
   {

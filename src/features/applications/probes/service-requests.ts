@@ -18,13 +18,17 @@ import { findGrpcService, findProtocol } from "./protocols.ts";
 
 const SPOKEN = ["http", "grpc", "postgres", "redis"] as const;
 
-/** The first port of each protocol, or else the first port. Empty for MySQL. */
+/** The first port of each protocol. Without one for HTTP, the very first may be the main one. */
 export function choosePorts(backend: Backend): readonly Port[] {
   const ports = listServingPorts(backend.service);
   const known = SPOKEN.flatMap(
     (protocol) => ports.find((port) => findProtocol(port, backend.pods[0]) === protocol) ?? [],
   );
-  return known.length > 0 || speaksMysql(backend) ? known : ports.slice(0, 1);
+  const protocols = ports.map((port) => findProtocol(port, backend.pods[0]));
+  // A port that sits beside MySQL's may lead to it too.
+  const isSettled =
+    protocols[0] !== undefined || protocols.includes("http") || speaksMysql(backend);
+  return isSettled ? known : [...ports.slice(0, 1), ...known];
 }
 
 export function speaksMysql({ service, pods }: Backend): boolean {
@@ -96,8 +100,8 @@ function listRequests(
       : [`${protocol}://${host}`];
   return [
     ...urls.map((url) => ({ ...params, url, insecure: params.ca === undefined })),
-    // Redis logs an HTTP request as an attack, so that needs a sign of its own.
-    ...(scheme === null ? [] : listHttpRequests(backend, port, params)),
+    // A web server's probe may check its database. A store's own name or number gets no HTTP.
+    ...listHttpRequests(backend, port, params),
   ];
 }
 

@@ -1,11 +1,11 @@
 // Finds the Service of a class's controller. Kubernetes records no link between the two, and on
 // kind a LoadBalancer gets no address that a route's status could name.
 import { isForClients } from "../../../../core/application/client-services.ts";
-import { clientPorts, type Port } from "../../../../core/application/ports.ts";
+import { clientPorts, maySpeakHttp, type Port } from "../../../../core/application/ports.ts";
 import { type AppWorkload, isHeadless } from "../../../../core/application/workloads.ts";
 import type { KubeObject } from "../../../../core/kube/objects.ts";
 import { isExposed } from "../../../../core/kube/service-purpose.ts";
-import { findRepository } from "../protocols.ts";
+import { findProtocol, findRepository } from "../protocols.ts";
 import type { Controller, Entrance } from "./rule.ts";
 
 /** An IngressClass or GatewayClass. */
@@ -30,7 +30,7 @@ const PRODUCTS: Readonly<Record<string, RegExp>> = {
 const SIDE_SERVICE =
   /-(?:dashboard|admin|manager|portal|portalapi|stats|status|routesrv|default-?backend)$/;
 const SIDE_PORT = /webhook|admission|dashboard|admin|stat|health|xds|grpc|^traefik$/;
-const WEB_PORT = /^(?:https?|http2|web|websecure|(?:kong-)?proxy(?:-tls|-ssl)?)$/;
+const WEB_PORT = /^(?:https?(?:-\d+)?|http2|web|websecure|(?:kong-)?proxy(?:-tls|-ssl)?)$/;
 const TLS_PORT = /https|secure|tls|ssl|443$/;
 const NAME_LABEL = "app.kubernetes.io/name";
 const RELEASE_LABEL = "app.kubernetes.io/instance";
@@ -134,7 +134,13 @@ export function listEntrances(controller: Controller): readonly Entrance[] {
   const web = ports.filter(
     ({ name = "", port }) => WEB_PORT.test(name) || port === 80 || port === 443,
   );
-  return (ports.length === 1 ? ports : web).map((port) => toEntrance(controller, port));
+  const [pod] = controller.pods;
+  // A controller may have a second Service, which forwards a database's port.
+  const mayBeWeb = (port: Port): boolean =>
+    maySpeakHttp(port, pod) && findProtocol(port, pod) !== "mysql";
+  return (ports.length === 1 ? ports.filter(mayBeWeb) : web).map((port) =>
+    toEntrance(controller, port),
+  );
 }
 
 export function toEntrance(controller: Controller, port: Port): Entrance {

@@ -1,7 +1,8 @@
-import { targetNumber, tcpPorts } from "../../../../core/application/ports.ts";
+import { type Port, targetNumber, tcpPorts } from "../../../../core/application/ports.ts";
 import { type Condition, type KubeObject, objectName } from "../../../../core/kube/objects.ts";
 import { type Message, say } from "../../../../text/say.ts";
 import { findController, type RouteClass } from "./controllers.ts";
+import { hasRateLimit } from "./has-rate-limit.ts";
 import { type Controller, matchesHost, type Rule } from "./rule.ts";
 
 interface Reference {
@@ -33,6 +34,7 @@ export interface HttpRoute extends KubeObject {
     readonly rules?: readonly {
       readonly matches?: readonly Match[];
       readonly filters?: readonly {
+        readonly extensionRef?: Reference;
         readonly urlRewrite?: { readonly path?: { readonly replacePrefixMatch?: string } };
       }[];
       readonly backendRefs?: readonly Reference[];
@@ -80,6 +82,7 @@ export function listHttpRouteRules(route: HttpRoute, surroundings: Surroundings)
     const [rewrite] = filters.flatMap(
       ({ urlRewrite }) => urlRewrite?.path?.replacePrefixMatch ?? [],
     );
+    const extensions = filters.flatMap(({ extensionRef }) => extensionRef?.name ?? []);
     const backends = backendRefs
       .filter(({ kind = "Service", weight }) => kind === "Service" && weight !== 0)
       .map(({ namespace = metadata.namespace, name, port }) => ({
@@ -91,6 +94,7 @@ export function listHttpRouteRules(route: HttpRoute, surroundings: Surroundings)
         ...attachment,
         route: `HTTPRoute ${objectName(route)}`,
         objection: findObjection(route, match),
+        hasRateLimit: hasRateLimit(route, extensions),
         path: match.path?.value ?? "/",
         match: MATCHES[match.path?.type ?? ""] ?? "prefix",
         rewrite,
@@ -136,7 +140,6 @@ function listAttachments(
   if (kind !== "Gateway" || gateway === undefined) return [];
   const controller = findGatewayController(gateway, surroundings);
   if (controller === undefined) return [];
-  const ports = tcpPorts(controller.service);
   const listeners = gateway.spec.listeners.filter(
     ({ name, port }) => (parent.sectionName ?? name) === name && (parent.port ?? port) === port,
   );
@@ -144,14 +147,20 @@ function listAttachments(
     listeners
       .filter(({ protocol }) => protocol.toLowerCase() === scheme)
       .flatMap((listener) => {
-        // Traefik's listeners name the ports of its container.
-        const port =
-          ports.find((each) => each.port === listener.port) ??
-          ports.find((each) => targetNumber(each, controller.pods[0]) === listener.port);
+        const port = findListenerPort(controller, listener.port);
         if (port === undefined) return [];
         const hosts = intersectHosts(route.spec?.hostnames ?? [], listener.hostname);
         return hosts.map((host) => ({ host, entrances: [{ controller, port, scheme }] }));
       }),
+  );
+}
+
+/** Traefik's listeners name the ports of its container. */
+function findListenerPort({ service, pods }: Controller, number: number): Port | undefined {
+  const ports = tcpPorts(service);
+  return (
+    ports.find(({ port }) => port === number) ??
+    ports.find((each) => targetNumber(each, pods[0]) === number)
   );
 }
 
@@ -172,8 +181,14 @@ function findGatewayController(
   { classes, candidates }: Surroundings,
 ): Controller | undefined {
   const name = gateway.spec.gatewayClassName;
+  const owned = candidates.filter((each) =>
+    [objectName(gateway), name].includes(findOwner(each) ?? ""),
+  );
+  // Contour labels the Service of its control plane with the Gateway too.
+  const listens = (each: Controller): boolean =>
+    gateway.spec.listeners.some(({ port }) => findListenerPort(each, port) !== undefined);
   return (
-    candidates.find((each) => [objectName(gateway), name].includes(findOwner(each) ?? "")) ??
+    owned.find(listens) ??
     findController(
       candidates.filter((each) => findOwner(each) === undefined),
       classes.find(({ metadata }) => metadata.name === name) ?? { metadata: { name } },

@@ -8,6 +8,7 @@ import {
   type RouteClass,
   toEntrance,
 } from "./controllers.ts";
+import { hasRateLimit } from "./has-rate-limit.ts";
 import { type Controller, type Entrance, matchesHost, type Rule } from "./rule.ts";
 
 interface IngressPath {
@@ -67,6 +68,7 @@ export function listIngressRules(
     route: `Ingress ${objectName(ingress)}`,
     entrances: controller === undefined ? [] : chooseEntrances(ingress, host, controller),
     objection: isCanary ? say`it is a canary, which gets only some of the requests` : undefined,
+    hasRateLimit: hasRateLimit(ingress),
     host,
     // Kong marks a regular expression with this prefix.
     path: path.replace(/^\/~(?=[/^])/, ""),

@@ -1,5 +1,10 @@
 // The requests that enter through a controller: for a backend, and for the controller itself.
-import { findHttpCheck, targetNumber, tcpPorts } from "../../../../core/application/ports.ts";
+import {
+  findContainer,
+  findHttpCheck,
+  targetNumber,
+  tcpPorts,
+} from "../../../../core/application/ports.ts";
 import type { ServiceParams } from "../../../../probes/kinds/service.ts";
 import type { RequestSettings } from "../../../../probes/request/fields.ts";
 import { address, type Destination } from "../../../../probes/service/requests.ts";
@@ -77,6 +82,8 @@ function findPort({ backends }: Rule, { name, service }: Backend) {
 function findObjection(rule: Rule, backend: Backend): Message | undefined {
   const port = findPort(rule, backend);
   if (rule.objection !== undefined) return rule.objection;
+  if (rule.hasRateLimit)
+    return say`its rate limit would reject the probe's requests; remove the limit in the test cluster`;
   if (backend.purpose === "internal")
     return say`Service "${backend.name}" is for peers, a single member, metrics or a webhook`;
   const speaksHttp =
@@ -87,7 +94,12 @@ function findObjection(rule: Rule, backend: Backend): Message | undefined {
 function listUsualPaths(rule: Rule, backend: Backend): readonly string[] {
   const port = findPort(rule, backend);
   const front = findFrontPath(rule);
-  const healthPages = (["livenessProbe", "readinessProbe"] as const).flatMap(
+  // Without a hook, a pod may fail its readiness page on purpose while the controller still uses it.
+  const hasHook = findContainer(port, backend.pods[0]).lifecycle?.preStop !== undefined;
+  const probes = hasHook
+    ? (["livenessProbe", "readinessProbe"] as const)
+    : (["livenessProbe"] as const);
+  const healthPages = probes.flatMap(
     (probe) =>
       (port && findHttpCheck(port, backend.pods[0], [probe])?.path?.replace(/^\/?/, "/")) ?? [],
   );
@@ -154,13 +166,14 @@ function toRuleRequest(
 
 /**
  * A request that no route matches, so that the controller isn't blamed for a backend, or else a bare
- * connection. Undefined if this Service doesn't lead to a controller's entrance.
+ * connection. Undefined if this Service doesn't lead to a controller's entrance, or may get
+ * neither: an Envoy counts as a mesh's proxy, which gets no bare connection.
  */
 export function chooseControllerRequest(
   backend: Backend,
   all: readonly Rule[],
   params: ServiceParams,
-): Destination | Message | undefined {
+): Destination | undefined {
   const { service, pods, workloads } = backend;
   const findOwnPort = ({ controller, port }: Entrance) =>
     workloads.includes(controller.workload)
@@ -184,5 +197,6 @@ export function chooseControllerRequest(
     url: `${toOrigin(entrance)}/`,
     insecure: true,
   }));
-  return toDestination(backend, first.port, hasCatchAll ? [] : requests, params);
+  const chosen = toDestination(backend, first.port, hasCatchAll ? [] : requests, params);
+  return "say" in chosen ? undefined : chosen;
 }

@@ -23,6 +23,7 @@ export interface Rule {
   readonly entrances: readonly Entrance[];
   /** The reason that no request can test it. */
   readonly objection?: Message | undefined;
+  readonly hasRateLimit: boolean;
   /** May start with "*.". Undefined matches every host. */
   readonly host: string | undefined;
   /** Empty for a default backend. */
