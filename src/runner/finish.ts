@@ -46,7 +46,7 @@ export async function checkAfter(
   journal: Journal,
   leftBroken: boolean,
   hopeless?: AbortSignal,
-  signal = new AbortController().signal,
+  signal: AbortSignal = new AbortController().signal,
 ): Promise<void> {
   // The checks share the wait for recovery, but each gets its turn, and no poll is cut short.
   let waitMs = options.playbook.after.recoverWithinMs;

@@ -46,7 +46,7 @@ export interface SettleOptions {
  */
 export async function settleDown(
   options: SettleOptions,
-  signal = new AbortController().signal,
+  signal: AbortSignal = new AbortController().signal,
 ): Promise<void> {
   if (!(await waitForRecovery(options, signal)) || options.aborted) return;
   const soakedFromMs = options.journal.nowMs();

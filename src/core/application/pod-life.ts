@@ -1,5 +1,5 @@
 // A pod's crashes and readiness, pieced together from its successive states.
-import { isPodHealthy, type Pod } from "../kube/objects.ts";
+import { type ContainerStatus, isPodHealthy, type Pod } from "../kube/objects.ts";
 
 /** A status may report a restart before it takes back the readiness of the old container. */
 const STALE_READY_MS = 1000;
@@ -73,7 +73,7 @@ export function isLive({ metadata, status }: Pod): boolean {
   );
 }
 
-export function listContainerStatuses({ status }: Pod) {
+export function listContainerStatuses({ status }: Pod): readonly ContainerStatus[] {
   return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
 }
 

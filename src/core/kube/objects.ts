@@ -246,7 +246,7 @@ export interface Container {
   }[];
 }
 
-interface ContainerStatus {
+export interface ContainerStatus {
   readonly name: string;
   readonly ready: boolean;
   readonly restartCount: number;

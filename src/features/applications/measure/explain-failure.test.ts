@@ -93,7 +93,7 @@ function record({ changes, errors = [0, 0, 0], diagnosis, status, ...story }: St
     placed: {
       probe: workload,
       request: "GET http://web:80/",
-      connection: "new",
+      connection: "mixed",
       ...story.placed,
     } as ProbePlaced,
     timeline: makeTimeline(series, []),
