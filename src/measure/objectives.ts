@@ -28,8 +28,8 @@ import {
 } from "./recovery.ts";
 import { describeCountedFaults, findShortfall, judgeRequests, type Shortfall } from "./requests.ts";
 import { judgeRpo, type SentinelEvidence } from "./rpo.ts";
+import { runnerTimelines } from "./samples/trusted-series.ts";
 import { lostTime } from "./timeline.ts";
-import { runnerTimelines } from "./trusted-series.ts";
 
 const RECOVERED_TEXT = {
   writes: say`writes recovered`,

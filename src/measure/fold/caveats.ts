@@ -9,7 +9,7 @@ import { formatDuration } from "../../util/duration.ts";
 import { layerTimelines, reachedApplication } from "../layers.ts";
 import { tooFewRequests } from "../objectives.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
-import { undeliveredSamples } from "../trusted-series.ts";
+import { undeliveredSamples } from "../samples/trusted-series.ts";
 
 /** A sentence for each measurement that shows less than "passed" suggests. */
 export function listCaveats(

@@ -1,14 +1,14 @@
 // Samples taken by a pod or an external program: decides which count, and reports missing ones.
 
-import { SAMPLE } from "../core/probe.ts";
-import { isSampledElsewhere, SERVICE_PROBE } from "../core/records/customers.ts";
-import { say, type Text } from "../text/say.ts";
-import { formatDuration } from "../util/duration.ts";
-import type { Collected } from "./fold/collect.ts";
-import type { Evidence, FaultWindow } from "./recovery.ts";
-import type { Series } from "./series.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import { isSampledElsewhere, SERVICE_PROBE } from "../../core/records/customers.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { Collected } from "../fold/collect.ts";
+import type { Evidence, FaultWindow } from "../recovery.ts";
+import type { Series } from "../series.ts";
+import { lostTime, type Timeline } from "../timeline.ts";
 import { retimeSlowPage } from "./slow-page.ts";
-import { lostTime, type Timeline } from "./timeline.ts";
 
 /** Rows may stop a sample or two apart. */
 const MAX_UNREPORTED_SAMPLES = 2;

@@ -1,6 +1,6 @@
 // The samples of a page that takes seconds, which is asked to see whether requests in flight survive.
-import { SAMPLE } from "../core/probe.ts";
-import { type Series, sampleRequests } from "./series.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import { type Series, sampleRequests } from "../series.ts";
 
 /**
  * Moves each failure to the time when it happened, since its request may be older than the fault.

@@ -1,12 +1,12 @@
 // Probes routed through the API server: their failures during an API outage don't reflect on the
 // application.
-import { SAMPLE } from "../core/probe.ts";
-import { probeTraits } from "../core/probe-traits.ts";
-import { classifyProbe } from "./layers.ts";
-import type { FaultWindow } from "./recovery.ts";
-import { type Series, SPARED } from "./series.ts";
-import { mergeSpans, overlapMs, type Span } from "./spans.ts";
-import type { Timeline } from "./timeline.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import { probeTraits } from "../../core/probe-traits.ts";
+import { classifyProbe } from "../layers.ts";
+import type { FaultWindow } from "../recovery.ts";
+import { type Series, SPARED } from "../series.ts";
+import { mergeSpans, overlapMs, type Span } from "../spans.ts";
+import type { Timeline } from "../timeline.ts";
 
 /**
  * Spans in which the API probes failed. Without an API probe, the full window of each fault on an
