@@ -1,5 +1,5 @@
 // A pod's crashes and readiness, pieced together from its successive states.
-import { type ContainerStatus, isPodHealthy, type Pod } from "../kube/objects.ts";
+import { type ContainerStatus, findCondition, isPodHealthy, type Pod } from "../kube/objects.ts";
 
 /** A status may report a restart before it takes back the readiness of the old container. */
 const STALE_READY_MS = 1000;
@@ -87,4 +87,9 @@ export function countStopped(pod: Pod): number {
     ({ ready, state }) =>
       !ready && (state?.terminated !== undefined || state?.waiting?.reason === "CrashLoopBackOff"),
   ).length;
+}
+
+/** Kubernetes takes the readiness of a silent node's pods back, but not that of their containers. */
+export function isCutOff(pod: Pod): boolean {
+  return !isPodHealthy(pod) && findCondition(pod, "ContainersReady")?.status === "True";
 }

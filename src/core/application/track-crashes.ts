@@ -1,6 +1,13 @@
 // Tells a pod that crashes for good from one that crashes until another workload is back.
 import { isPodHealthy, type Pod } from "../kube/objects.ts";
-import { beginLife, continueLife, countStopped, isLive, type PodLife } from "./pod-life.ts";
+import {
+  beginLife,
+  continueLife,
+  countStopped,
+  isCutOff,
+  isLive,
+  type PodLife,
+} from "./pod-life.ts";
 
 /** The kubelet restarts a container at once, then after 10 s and 20 s, and then waits 40 s. */
 export const CRASH_LOOP = { crashes: 3, forMs: 60_000 };
@@ -68,6 +75,7 @@ function mayExplain({ lives, completeSinceMs }: Tracked, { failedStartAtMs }: Po
   return [...lives.values()].some(
     ({ pod, crashes, hasBeenReady, startedAtMs }) =>
       pod.metadata.deletionTimestamp !== undefined ||
+      isCutOff(pod) ||
       (isLive(pod) &&
         !hasBeenReady &&
         Number.isFinite(startedAtMs) &&

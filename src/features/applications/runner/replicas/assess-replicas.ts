@@ -1,5 +1,10 @@
 // Whether a workload's replicas are back and steady, and whether they are worth waiting for.
-import { countStopped, isLive, type PodLife } from "../../../../core/application/pod-life.ts";
+import {
+  countStopped,
+  isCutOff,
+  isLive,
+  type PodLife,
+} from "../../../../core/application/pod-life.ts";
 import { isPodHealthy, objectName } from "../../../../core/kube/objects.ts";
 import { findRolloutBlocker, isRolledOut } from "../../../../core/kube/rollout.ts";
 import type { FoundWorkload } from "../../../../core/kube/workload-status.ts";
@@ -40,7 +45,9 @@ export function assessReplicas(replicas: Replicas, nowMs: number): ReplicaState 
   if (!isManaged && lives.length < desired) return "unjudged";
   const ready = lives.filter(({ pod }) => isPodHealthy(pod));
   if (ready.length < desired) {
-    const runsOn = lives.every(({ pod, hasBeenReady }) => hasBeenReady && countStopped(pod) === 0);
+    const runsOn = lives.every(
+      ({ pod, hasBeenReady }) => hasBeenReady && countStopped(pod) === 0 && !isCutOff(pod),
+    );
     return ready.length === 0 && lives.length >= desired && runsOn ? "stalled" : "short";
   }
   if (ready.some((life) => nowMs - (life.readySinceMs ?? nowMs) < requiredQuietMs(life, victims)))
