@@ -163,6 +163,7 @@ export interface OwnerReference {
 
 export interface KubeMeta {
   readonly name: string;
+  readonly generateName?: string;
   readonly namespace?: string;
   readonly uid?: string;
   readonly resourceVersion?: string;

@@ -26,6 +26,7 @@ import {
 
 const CALL_MS = 60_000;
 const MAX_ERROR_LINES = 3;
+const NOT_CREATED = /warning: Hook test .+ failed|unable to build kubernetes object/;
 
 interface HelmAccess extends DiagnosisContext {
   readonly kubeconfig: string;
@@ -137,14 +138,15 @@ async function testRelease(
     if (ended.ok) return null;
     await bestEffort(readTestLogs(release, logs, signal));
     const details = [...lastLog(), ...lastLines(mask(ended.stderr), MAX_ERROR_LINES)];
-    // helm prints the phase of each test that it has started.
-    return /^Phase:\s+Failed/m.test(ended.stdout)
+    // helm prints the phase of each test that it has started, or that it could not create.
+    return /^Phase:\s+Failed/m.test(ended.stdout) && !NOT_CREATED.test(ended.stderr)
       ? { verdict: "missed", what: say`a test of "${name}" failed`, details }
       : { verdict: "inconclusive", what: say`helm could not run the tests of "${name}"`, details };
   } catch (error) {
     if (!limit.expired()) throw error;
     return {
-      verdict: "missed",
+      // A test that still waits for its image or volume has not asked the application anything.
+      verdict: logs.size > 0 ? "missed" : "inconclusive",
       what: say`the tests of "${name}" did not finish within ${formatDuration(withinMs)}`,
       details: lastLog(),
       cure: say`if it is only slow, raise --set checkWithin`,

@@ -1,13 +1,12 @@
 import { errorSummary } from "../../../core/errors.ts";
-import type { KubeClient } from "../../../core/kube/client.ts";
 import { retryRead } from "../../../core/patient-read.ts";
 import type { Surroundings } from "../../../core/target/surroundings.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { outputTail } from "../../../system/exec.ts";
 import { say } from "../../../text/say.ts";
 import type { TeamCheck, TeamCheckResult } from "../core/team-checks.ts";
-import type { ManifestObject } from "../deploy/documents.ts";
-import { createMask, findManifestSecrets, type Mask } from "../deploy/secrets.ts";
+import { readOutputMask } from "../deploy/output-mask.ts";
+import type { Mask } from "../deploy/secrets.ts";
 import { runCheckCommand } from "./run-check-command.ts";
 import { runHelmTests } from "./run-helm-tests.ts";
 
@@ -28,7 +27,9 @@ export async function runTeamCheck(
       cure: say`use a disposable cluster: --target kind`,
     };
   try {
-    const mask = await readMask(kube, signal);
+    // A check can read every Secret of the cluster, and inherits this process's variables.
+    const maskCluster = await readOutputMask(kube, {}, [], signal);
+    const mask: Mask = (output) => outputTail(maskCluster(output));
     if (check.id === "command")
       return await runCheckCommand(check, { target, surroundings, mask }, signal);
     const { deployed } = await retryRead(() => target.facts(signal), signal);
@@ -41,22 +42,4 @@ export async function runTeamCheck(
     signal.throwIfAborted();
     return { verdict: "inconclusive", what: say`${errorSummary(error)}` };
   }
-}
-
-/** A check can read every Secret of the cluster, and inherits this process's variables. */
-async function readMask(kube: KubeClient, signal: AbortSignal): Promise<Mask> {
-  const list = async (
-    resource: "secrets" | "pods",
-    kind: string,
-  ): Promise<readonly ManifestObject[]> => {
-    const { items } = await retryRead(() => kube.list(resource, {}, signal), signal);
-    return items.map((item) => ({ ...item, apiVersion: "v1", kind }));
-  };
-  const objects = (await Promise.all([list("secrets", "Secret"), list("pods", "Pod")])).flat();
-  // Helm's are whole releases, and a bootstrap token's values are words such as "true".
-  const own = objects.filter(
-    ({ type }) => !/^(?:helm\.sh|bootstrap\.kubernetes\.io)\//.test(String(type)),
-  );
-  const mask = createMask(findManifestSecrets(own));
-  return (output) => outputTail(mask(output));
 }

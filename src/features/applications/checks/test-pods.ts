@@ -3,19 +3,23 @@ import {
   KUBE_RESOURCES,
   type KubeObject,
   type KubeResource,
+  objectName,
   type Pod,
 } from "../../../core/kube/objects.ts";
+import { podOwnerName } from "../../../core/kube/pod-owner.ts";
 import { retryRead } from "../../../core/patient-read.ts";
+import { ownerKind } from "../../../core/records/reach.ts";
 import { say } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { type DiagnosisContext, diagnose } from "../deploy/diagnose.ts";
 import { apiGroup, type ManifestObject } from "../deploy/documents.ts";
+import { isLog } from "../deploy/is-log.ts";
 import type { SetUpProblem } from "../deploy/problems.ts";
 import { lastLines } from "../deploy/programs.ts";
 import { listWaiting } from "../deploy/readiness.ts";
-import { isOnlyForTests } from "../deploy/test-hooks.ts";
+import { isOnlyForTests, isTestHook } from "../deploy/test-hooks.ts";
 
 const POLL_MS = 500;
 /** The kubelet tries a failed pull again after 10 s. */
@@ -28,7 +32,7 @@ export interface ChartTests extends DiagnosisContext {
   readonly hooks: readonly ManifestObject[];
 }
 
-/** The last lines of each container that has not succeeded, by pod and container. */
+/** The last lines of each container that has started but not succeeded, by pod and container. */
 export type TestLogs = Map<string, readonly string[]>;
 
 /** Other hooks only prepare a test, and `helm test` passes without running anything. */
@@ -92,22 +96,38 @@ async function keepLog(
   signal: AbortSignal,
 ): Promise<void> {
   const answer = await orUnknown(kube.raw(path, {}, signal));
-  if (answer?.status === 200) logs.set(path, lastLines(mask(answer.body), MAX_LOG_LINES));
+  if (answer !== null && isLog(answer)) logs.set(path, lastLines(mask(answer.body), MAX_LOG_LINES));
+  else if (!logs.has(path)) logs.set(path, []);
 }
 
-async function listTestPods(
-  { kube, hooks }: ChartTests,
-  signal: AbortSignal,
-): Promise<readonly Pod[]> {
+async function listTestPods(tests: ChartTests, signal: AbortSignal): Promise<readonly Pod[]> {
+  const { kube, hooks } = tests;
+  const jobs = await listHookObjects(tests, "jobs", signal);
   const { items } = await retryRead(() => kube.list<Pod>("pods", {}, signal), signal);
-  return items.filter(({ metadata: { name, namespace, ownerReferences = [] } }) =>
-    [{ kind: "Pod", name }, ...ownerReferences].some((each) =>
-      hooks.some(
-        ({ kind, metadata }) =>
-          kind === each.kind && metadata.name === each.name && metadata.namespace === namespace,
-      ),
-    ),
+  return items.filter(
+    (pod) =>
+      hooks.some((hook) => hook.kind === "Pod" && isMadeFrom(pod, hook)) ||
+      (ownerKind(pod) === "Job" && jobs.map(objectName).includes(podOwnerName(pod))),
   );
+}
+
+async function listHookObjects(
+  { kube, hooks }: ChartTests,
+  resource: KubeResource,
+  signal: AbortSignal,
+): Promise<readonly KubeObject[]> {
+  const { kind, group, namespaced } = KUBE_RESOURCES[resource];
+  const own = hooks.filter((hook) => hook.kind === kind && apiGroup(hook) === group);
+  if (!namespaced || own.length === 0) return [];
+  const { items } = await retryRead(() => kube.list(resource, {}, signal), signal);
+  return items.filter((object) => own.some((hook) => isMadeFrom(object, hook)));
+}
+
+/** A hook may have no name, or the name of one of the application's objects. */
+function isMadeFrom(object: KubeObject, { metadata: hook }: ManifestObject): boolean {
+  const { name, generateName, namespace } = object.metadata;
+  const isGenerated = generateName !== undefined && generateName === hook.generateName;
+  return isTestHook(object) && namespace === hook.namespace && (name === hook.name || isGenerated);
 }
 
 /**
@@ -116,18 +136,15 @@ async function listTestPods(
  */
 export async function removeTestObjects(tests: ChartTests): Promise<void> {
   using limit = deadline(say`cleaning up`, REMOVE_WITHIN_MS);
-  const remove = (resource: string, { metadata: { name, namespace = "" } }: KubeObject) =>
-    tests.kube.remove(
-      resource as KubeResource,
-      name,
-      { namespace, gracePeriodSeconds: 0 },
-      limit.signal,
-    );
+  const remove = (resource: KubeResource, { metadata: { name, namespace = "" } }: KubeObject) =>
+    tests.kube.remove(resource, name, { namespace, gracePeriodSeconds: 0 }, limit.signal);
   // Deleting a Job orphans its pods, so they are found first.
   const pods = await listTestPods(tests, limit.signal);
-  for (const hook of tests.hooks.filter((each) => runsTest(each) || isOnlyForTests(each)))
-    for (const [resource, { kind, group, namespaced }] of Object.entries(KUBE_RESOURCES))
-      if (namespaced && kind === hook.kind && group === apiGroup(hook))
-        await remove(resource, hook);
+  const hooks = tests.hooks.filter(
+    (hook) => hook.kind !== "Pod" && (runsTest(hook) || isOnlyForTests(hook)),
+  );
+  for (const resource of Object.keys(KUBE_RESOURCES) as KubeResource[])
+    for (const object of await listHookObjects({ ...tests, hooks }, resource, limit.signal))
+      await remove(resource, object);
   for (const pod of pods) await remove("pods", pod);
 }

@@ -5,6 +5,7 @@ import { concat } from "../../../text/layout.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { compareText } from "../../../util/compare.ts";
+import { isLog } from "./is-log.ts";
 import type { SetUpProblem } from "./problems.ts";
 import { lastLines } from "./programs.ts";
 import type { Waiting } from "./readiness.ts";
@@ -112,7 +113,7 @@ async function readLog(
   const { name, namespace = "" } = pod.metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}/log?container=${status.name}&${LOG_QUERY}`;
   const answer = await orUnknown(kube.raw(path, {}, signal));
-  if (answer?.status !== 200) return [say`its log could not be read`];
+  if (answer === null || !isLog(answer)) return [say`its log could not be read`];
   const lines = lastLines(mask(answer.body), MAX_LOG_LINES);
   return lines.length === 0
     ? [say`container "${status.name}" has logged nothing`]

@@ -1,4 +1,5 @@
 // Keeps the secret values of a deployment out of messages and digests.
+import { stripVTControlCharacters } from "node:util";
 import { sha256 } from "../../../util/digest.ts";
 import { isObject, stableStringify } from "../../../util/json.ts";
 import { redactOutput } from "../../../util/redact.ts";
@@ -77,9 +78,13 @@ export function createMask(secrets: readonly string[]): Mask {
     )
     .filter((spelling) => spelling.length >= MIN_LENGTH);
   const longestFirst = [...new Set(spellings)].toSorted((a, b) => b.length - a.length);
+  // A colour may split a secret.
   return (output) =>
     redactOutput(
-      longestFirst.reduce((rest, value) => rest.replaceAll(value, "[redacted]"), output),
+      longestFirst.reduce(
+        (rest, value) => rest.replaceAll(value, "[redacted]"),
+        stripVTControlCharacters(output),
+      ),
       {},
     );
 }

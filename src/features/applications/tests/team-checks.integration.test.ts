@@ -1,18 +1,20 @@
 // The checks before the first drill, with a real shell and a scripted helm.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { loadShipped } from "../../../../test/simulator/playbooks.ts";
 import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import { fakePrograms } from "../../../../test/support/fake-programs.ts";
 import { captureIo } from "../../../../test/support/run-cli.ts";
 import { scratchFolder } from "../../../../test/support/scratch-folder.ts";
 import { loadRegistry } from "../../../app/registry.ts";
-import type { KubeObject } from "../../../core/kube/objects.ts";
+import type { DeployedSource } from "../../../core/application/deploy.ts";
+import { type KubeObject, type OwnerReference } from "../../../core/kube/objects.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { waitWhile } from "../../../util/poll.ts";
 import { isAlive, processStartTime } from "../../../util/process-identity.ts";
 import { requireTeamChecks } from "../app/require-team-checks.ts";
+import { runHelmTests } from "../checks/run-helm-tests.ts";
 
 const signal = new AbortController().signal;
 const SECRET = { metadata: { name: "db", namespace: "shop" }, data: { url: btoa("opensesame") } };
@@ -129,6 +131,12 @@ test.each([
     /"shop" failed\s+no login with \[redacted\]/,
   ],
   [
+    "can't be created",
+    "echo 'Phase:  Failed'; echo 'Error: warning: Hook test t.yaml failed: quota' >&2; exit 1",
+    { waiting: {} },
+    /helm could not run the tests/,
+  ],
+  [
     "has no image",
     "exec sleep 600",
     { waiting: { reason: "ErrImageNeverPull" } },
@@ -142,7 +150,7 @@ test.each([
       JSON.stringify(HOOK),
       `cd ${dir}; touch started; until [ -e go ]; do sleep 0.1; done; ${ending}`,
     );
-    const metadata = { name: "smoke", namespace: "shop" };
+    const metadata = { ...HOOK.metadata, namespace: "shop" };
     const other = kube.put("pods", { metadata: { ...metadata, namespace: "other" } });
     kube.put("pods", { metadata });
     const ended = check({ helmTest: "true" }).catch(String);
@@ -159,3 +167,50 @@ test.each([
     expect(kube.all("pods")).toEqual([other]);
   },
 );
+
+test("a check's output is masked like a pod's log", async () => {
+  const { dir, kube, check } = setUp();
+  kube.put("configmaps", { ...SECRET, data: { conf: "requirepass swordfish" } } as KubeObject);
+  writeFileSync(join(dir, "said"), "tried open\u001B[0msesame and swordfish");
+  await expect(check({ check: "cat said; exit 1" })).rejects.toMatchObject(
+    setUpProblem(/tried \[redacted\] and \[redacted\]/),
+  );
+});
+
+test("only objects that a test created are deleted, each by its name", async () => {
+  const { annotations } = HOOK.metadata;
+  const unnamed = { ...HOOK, metadata: { generateName: "smoke-", annotations } };
+  const namesake = { ...HOOK, kind: "Secret", metadata: { name: "db", annotations } };
+  const job = { ...HOOK, apiVersion: "batch/v1", kind: "Job" };
+  fakeHelm([unnamed, namesake, job].map((each) => JSON.stringify(each)).join("\n---\n"), "exit 0");
+  const kube = fakeKube();
+  kube.put("secrets", SECRET);
+  kube.put("pods", { metadata: { name: "smoke-web", namespace: "shop" } });
+  kube.put("pods", { metadata: { ...unnamed.metadata, name: "smoke-x", namespace: "shop" } });
+  kube.put("jobs", { metadata: { ...job.metadata, namespace: "shop" } });
+  const ownerReferences = [{ kind: "Job", name: "smoke", controller: true } as OwnerReference];
+  kube.put("pods", { metadata: { name: "smoke-y", namespace: "shop", ownerReferences } });
+  const remove = vi.spyOn(kube, "remove");
+  await setUp({ kube }).check({ helmTest: "true" });
+  expect(remove.mock.calls.map(([on, name]) => `${on} ${name}`)).toEqual([
+    "jobs smoke",
+    "pods smoke-x",
+    "pods smoke-y",
+  ]);
+});
+
+test.each([
+  [{ running: {} }, "missed"],
+  [{ waiting: { reason: "ContainerCreating" } }, "inconclusive"],
+])("a test that is %j when its time runs out is %s", async (state, verdict) => {
+  fakeHelm(JSON.stringify(HOOK), "exec sleep 600");
+  const fake = fakeKube();
+  fake.put("pods", {
+    metadata: { ...HOOK.metadata, namespace: "shop" },
+    status: { containerStatuses: [{ name: "test", restartCount: 0, state }] },
+  } as KubeObject);
+  const kube = { ...fake, remove: async () => false, raw: async () => ({ status: 500, body: "" }) };
+  const sources = [{ release: "shop", namespace: "shop" } as DeployedSource];
+  const access = { kube, kubeconfig: "absent", mask: String, withinMs: 100 };
+  expect(await runHelmTests(sources, access, signal)).toMatchObject({ verdict });
+});

@@ -12,7 +12,7 @@ const LOG = [
   "error: GET /api: redis://:unlisted@db:6379 refused",
 ].join("\n");
 
-async function diagnose({ isDisposable = true, unreadable = "", sinceMs = 0 }) {
+async function diagnose({ isDisposable = true, unreadable = "", sinceMs = 0, previous = LOG }) {
   const fake = fakeKube();
   const metadata = { namespace: "shop", name: "web-0" };
   const container = {
@@ -37,6 +37,7 @@ async function diagnose({ isDisposable = true, unreadable = "", sinceMs = 0 }) {
     lastTimestamp: "1970-01-01T00:00:05Z",
   } as KubeEvent);
   const raw = vi.fn<KubeClient["raw"]>().mockResolvedValue({ status: 200, body: LOG });
+  raw.mockResolvedValueOnce({ status: 200, body: previous });
   const list: KubeClient["list"] = (resource, ...rest) =>
     resource === unreadable ? Promise.reject(new Error("forbidden")) : fake.list(resource, ...rest);
   const named = (name: string) => ({ name }) as WorkloadTraits;
@@ -87,3 +88,11 @@ test.each([{ sinceMs: 6000 }, { unreadable: "events" }])(
     expect((await diagnose(options)).found).not.toHaveProperty("killedBy");
   },
 );
+
+test("the kubelet's excuse for a removed container is not taken for its log", async () => {
+  const previous = "unable to retrieve container logs for containerd://1f";
+  expect((await diagnose({ previous })).found).toMatchObject({
+    isPrevious: false,
+    mentions: ["shop/db"],
+  });
+});

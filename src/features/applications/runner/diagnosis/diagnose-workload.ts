@@ -7,7 +7,9 @@ import type { KubeEvent } from "../../../../core/kube/objects.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import type { PodChange, PodDiagnosis } from "../../core/records.ts";
-import { type OutputMask, readOutputMask } from "./output-mask.ts";
+import { readOutputMask } from "../../deploy/output-mask.ts";
+import { lastLines } from "../../deploy/programs.ts";
+import type { Mask } from "../../deploy/secrets.ts";
 import { type PodLog, readPodLog } from "./pod-log.ts";
 
 export interface DiagnosisRequest {
@@ -49,7 +51,7 @@ export async function diagnoseWorkload(
   const vanished = [...savedLogs.values()].map(({ pod }) => pod);
   const [events, mask, logs] = await Promise.all([
     orUnknown(readEvents(request, namespace, signal)),
-    isDisposable ? orUnknown(readOutputMask(kube, namespace, vanished, signal)) : null,
+    isDisposable ? orUnknown(readOutputMask(kube, { namespace }, vanished, signal)) : null,
     isDisposable
       ? Promise.all(live.map((pod) => orUnknown(readPodLog(kube, traits, pod, signal))))
       : [],
@@ -61,7 +63,7 @@ export async function diagnoseWorkload(
       pod,
       ...summarizeEvents(own, mask),
       ...(log && { container: log.container, isPrevious: log.isPrevious }),
-      podLog: mask?.(log?.text ?? "").slice(-MAX_LOG_LINES) ?? [],
+      podLog: lastLines(mask?.(log?.text ?? "") ?? "", MAX_LOG_LINES),
       mentions: listMentions(log?.text ?? "", request),
     };
   });
@@ -86,12 +88,12 @@ async function readEvents(
 
 function summarizeEvents(
   events: readonly KubeEvent[],
-  mask: OutputMask | null,
+  mask: Mask | null,
 ): Pick<PodDiagnosis, "podEvents" | "killedBy"> {
   const probe = events.flatMap(({ message = "" }) => PROBE_KILL.exec(message)?.[1] ?? []).at(-1);
   const lines = events.map(
     ({ reason = "", message = "" }) =>
-      mask?.(`${reason}: ${message}`)[0] ?? reason.replaceAll(/\W/g, ""),
+      lastLines(mask?.(`${reason}: ${message}`) ?? "", Infinity)[0] ?? reason.replaceAll(/\W/g, ""),
   );
   return {
     podEvents: [...new Set(lines)].slice(-MAX_EVENTS),

@@ -3,6 +3,7 @@ import type { WorkloadTraits } from "../../../../core/application/workload-trait
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import type { Pod } from "../../../../core/kube/objects.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
+import { isLog } from "../../deploy/is-log.ts";
 
 /** Not masked yet, so it must stay in memory. */
 export interface PodLog {
@@ -32,8 +33,8 @@ export async function readPodLog(
   for (const isPrevious of isRetrying ? [true, false] : [false]) {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}/log?container=${container}&previous=${isPrevious}&tailLines=40&limitBytes=${MAX_BYTES}`;
     const { status, body } = await retryRead(() => kube.raw(path, {}, signal), signal);
-    if (status !== 200) continue;
-    // The limit may cut a secret in two, and a colour may split one, which no mask would match.
+    if (!isLog({ status, body })) continue;
+    // The limit may cut a secret in two, which no mask would match.
     const whole =
       Buffer.byteLength(body) < MAX_BYTES ? body : body.slice(0, body.lastIndexOf("\n") + 1);
     return { pod, container, isPrevious, text: stripVTControlCharacters(whole) };

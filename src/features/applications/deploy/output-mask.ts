@@ -1,15 +1,15 @@
-// Makes the output of a namespace's pods fit for a journal.
-import type { KubeClient } from "../../../../core/kube/client.ts";
-import { type KubeResource, type Pod } from "../../../../core/kube/objects.ts";
-import { retryRead } from "../../../../core/patient-read.ts";
-import { isObject } from "../../../../util/json.ts";
-import type { ManifestObject } from "../../deploy/documents.ts";
-import { createMask, findManifestSecrets, findValueSecrets } from "../../deploy/secrets.ts";
+// Makes the output of pods and checks fit for a journal.
+import type { KubeClient, KubeQuery } from "../../../core/kube/client.ts";
+import { type KubeResource, type Pod } from "../../../core/kube/objects.ts";
+import { retryRead } from "../../../core/patient-read.ts";
+import { isObject } from "../../../util/json.ts";
+import type { ManifestObject } from "./documents.ts";
+import { createMask, findManifestSecrets, findValueSecrets, type Mask } from "./secrets.ts";
 
-/** Returns short lines without secrets or control characters. */
-export type OutputMask = (output: string) => readonly string[];
-
-const MAX_LINE_LENGTH = 300;
+/** Bounds the work of the patterns. `lastLines` shows far less. */
+const MAX_LINE_LENGTH = 3000;
+/** Helm's are whole releases, and a bootstrap token's values are words such as "true". */
+const SYSTEM_SECRET = /^(?:helm\.sh|bootstrap\.kubernetes\.io)\//;
 /** A value may hold spaces and quotes, so the rest of its line goes too. */
 const NAMED_SECRET =
   /((?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|key|cookie|authorization|session(?:_?id)?|signature)[\\"']{0,3} {0,3}[:=]|\bpassword is |\bbearer ).*/i;
@@ -23,13 +23,12 @@ const SECRET_SETTING =
 /** Throws if it can't learn the secrets. `vanished` are pods that the API may no longer list. */
 export async function readOutputMask(
   kube: KubeClient,
-  namespace: string,
+  scope: Pick<KubeQuery, "namespace">,
   vanished: readonly Pod[],
   signal: AbortSignal,
-): Promise<OutputMask> {
+): Promise<Mask> {
   const list = async (resource: KubeResource): Promise<readonly ManifestObject[]> =>
-    (await retryRead(() => kube.list<ManifestObject>(resource, { namespace }, signal), signal))
-      .items;
+    (await retryRead(() => kube.list<ManifestObject>(resource, scope, signal), signal)).items;
   const [secrets, maps, listed] = await Promise.all([
     list("secrets"),
     list("configmaps"),
@@ -39,7 +38,7 @@ export async function readOutputMask(
   // The items of a list have no kind.
   const values = findManifestSecrets([
     ...secrets
-      .filter((each) => each["type"] !== "helm.sh/release.v1")
+      .filter((each) => !SYSTEM_SECRET.test(String(each["type"])))
       .map((each) => ({ ...each, kind: "Secret" })),
     ...pods.map((each) => ({ ...each, apiVersion: "v1", kind: "Pod" })),
   ]);
@@ -51,20 +50,14 @@ export async function readOutputMask(
     .flatMap((text) => [...text.matchAll(SECRET_SETTING)])
     .map(([, value = ""]) => value);
   const mask = createMask([...values, ...embedded, ...findValueSecrets(settings)]);
-  return (output) =>
-    mask(output)
-      .split("\n")
-      .map(cleanLine)
-      .filter((line) => line !== "");
+  return (output) => mask(output).split("\n").map(cleanLine).join("\n");
 }
 
 function cleanLine(line: string): string {
-  const clean = line
-    .slice(0, 10 * MAX_LINE_LENGTH)
+  return line
+    .slice(0, MAX_LINE_LENGTH)
     .replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, " ")
     .replace(NAMED_SECRET, "$1[redacted]")
     .replaceAll(URL_LOGIN, "://[redacted]@")
-    .replaceAll(KEY_LIKE, "[redacted]")
-    .trimEnd();
-  return clean.length > MAX_LINE_LENGTH ? `${clean.slice(0, MAX_LINE_LENGTH)}…` : clean;
+    .replaceAll(KEY_LIKE, "[redacted]");
 }
