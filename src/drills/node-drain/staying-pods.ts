@@ -1,6 +1,8 @@
 // Finds the pods that the drain of an application leaves in place.
 import { findRole, isSpared, type RoleChoice } from "../../core/application/roles.ts";
+import { parseSelection } from "../../core/application/selection.ts";
 import { findWorkloadName, listDeployedWorkloads } from "../../core/application/workloads.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { StayingPod } from "../../core/kube/drain-filter.ts";
 import {
@@ -10,10 +12,14 @@ import {
   type PodDisruptionBudget,
   selectorMatches,
 } from "../../core/kube/objects.ts";
+import { podOwnerName } from "../../core/kube/pod-owner.ts";
+import { isSystemNamespace } from "../../core/kube/workload-status.ts";
 import { retryRead } from "../../core/patient-read.ts";
+import { abbreviateList } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { compareText } from "../../util/compare.ts";
 
-/** On all nodes. */
+/** On all nodes. Throws NOTHING_PICKED for a misspelt name, which would spare its workload. */
 export async function findSparedPods(
   kube: KubeClient,
   roles: RoleChoice,
@@ -24,10 +30,21 @@ export async function findSparedPods(
     signal,
   );
   const names = new Set(workloads.map(({ name }) => name));
+  const [unknown] = [roles.workloads, roles.bystanders || "all"].flatMap((selected) =>
+    parseSelection(selected).listUnmatched([...names, ...pods.map(podOwnerName)]),
+  );
+  if (unknown !== undefined)
+    throw createError(
+      "NOTHING_PICKED",
+      say`"${unknown}" matches no workload`,
+      say`choose from: ${abbreviateList([...names], 20)}`,
+    );
   return pods
     .filter((pod) => {
       const workload = findWorkloadName(pod, names);
-      return workload !== undefined && isSpared(findRole(roles, workload));
+      const role = workload === undefined ? undefined : findRole(roles, workload);
+      // "all" doesn't select a gateway in such a namespace, but a real drain would move it.
+      return isSystemNamespace(pod.metadata.namespace) ? role === "left-out" : isSpared(role);
     })
     .map((pod) => ({ pod: objectName(pod), why: "spared", node: pod.spec?.nodeName }));
 }
