@@ -24,7 +24,7 @@ export interface NodeGroup {
 
 interface NodeGroups {
   readonly groups: readonly NodeGroup[];
-  /** All targets and bystanders. */
+  /** The targets and bystanders that any of the runs may name. */
   readonly judged: readonly string[];
 }
 
@@ -68,8 +68,19 @@ export async function readNodeGroups(
           !includeWorkers || services.some((each) => isForClients(each, services, pods[0])),
       };
   const workers = nodes.items.map(({ metadata }) => metadata.name);
-  const names = new Set([...targets, ...named, ...deployed].map(({ name }) => name));
+  const names = new Set(
+    [...targets, ...named, ...deployed].filter(outlastsFault).map(({ name }) => name),
+  );
   return { groups: groupByNode(targets, workers, grouping), judged: [...names].filter(isJudged) };
+}
+
+/** Nothing replaces a bare pod, and a later run would refuse its name. One that serves must stay. */
+function outlastsFault({ services, controller, pods }: AppWorkload): boolean {
+  return (
+    services.length > 0 ||
+    controller !== undefined ||
+    pods.some((pod) => ownerKind(pod) !== undefined)
+  );
 }
 
 /**

@@ -51,10 +51,10 @@ test.each([
 });
 
 test("a split keeps each workload's role", async () => {
-  const { target } = await drill("application/pod-crash", {
-    prepare: (world) => {
-      withSingles("cart", "till", "store", "mailer")(world);
-      world.cluster().kube.drop("services", "demo", "mailer");
+  const { target, world } = await drill("application/pod-crash", {
+    prepare: (fresh) => {
+      withSingles("cart", "till", "store", "mailer")(fresh);
+      fresh.cluster().kube.drop("services", "demo", "mailer");
     },
   });
   const split = async (name: string, set: Record<string, string>) => {
@@ -76,6 +76,15 @@ test("a split keeps each workload's role", async () => {
   expect(await split("worker-drain", { workloads: "cart,mailer" })).toEqual([
     "cart mailer",
     "mailer cart",
+  ]);
+  world.cluster().kube.put("pods", {
+    metadata: { namespace: "demo", name: "task" },
+    spec: { nodeName: "w-1" },
+    status: { conditions: [{ type: "Ready", status: "True" }] },
+  } as Pod);
+  expect(await split("worker-drain", { workloads: "cart,task,till" })).toEqual([
+    "cart,task till",
+    "till cart",
   ]);
 });
 
