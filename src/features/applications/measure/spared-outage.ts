@@ -2,6 +2,7 @@
 // workloads that still had pods elsewhere then say nothing about them.
 
 import { isSpared } from "../../../core/application/roles.ts";
+import { isSystemNamespace } from "../../../core/kube/workload-status.ts";
 import { countsRequests, isServiceRto } from "../../../core/objective.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
@@ -22,7 +23,9 @@ export function voidIfSparedWasLost(
   const { spec, verdict } = result;
   if (verdict !== "missed" || !(isServiceRto(spec) || countsRequests(spec.promise))) return result;
   const all = listWorkloadFacts(collected);
-  const lost = all.filter(isLostDependency).map(({ watched }) => watched.traits.name);
+  const lost = all
+    .filter((each) => isLostDependency(each, collected))
+    .map(({ watched }) => watched.traits.name);
   if (lost.length === 0) return result;
   const excused = new Set(
     all.flatMap(({ watched, isStranded }) => (isStranded ? [] : watched.probes)),
@@ -44,7 +47,18 @@ export function voidIfSparedWasLost(
 }
 
 /** Nothing sends requests to a workload without a port. A store's one lost pod may be its primary. */
-function isLostDependency({ watched: { role, traits }, hit, isStranded }: WorkloadFacts): boolean {
-  const isStore = traits.kind === "StatefulSet" || traits.hasVolumeClaim === true;
-  return isSpared(role) && hit?.type === "node" && traits.port !== 0 && (isStranded || isStore);
+function isLostDependency(
+  { watched: { role, traits }, hit, isStranded }: WorkloadFacts,
+  { placed }: Collected,
+): boolean {
+  const { name, kind, port, hasVolumeClaim } = traits;
+  // The team didn't choose to leave an operator out, so its loss must not excuse a failure.
+  const isOperator =
+    role === "onlooker" &&
+    isSystemNamespace(name.split("/")[0]) &&
+    !placed.some(({ route }) => route?.controller === name);
+  const isStore = kind === "StatefulSet" || hasVolumeClaim === true;
+  return (
+    isSpared(role) && !isOperator && hit?.type === "node" && port !== 0 && (isStranded || isStore)
+  );
 }
