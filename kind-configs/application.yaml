@@ -22,6 +22,3 @@ kubeadmConfigPatches:
   - |
     kind: KubeletConfiguration
     nodeLeaseDurationSeconds: 16
-    # A node that is back after the undo says so within 2 s instead of 10.
-    nodeStatusUpdateFrequency: 2s
-    nodeStatusReportFrequency: 5m

@@ -1,0 +1,83 @@
+// Every workload has a row, whose sign says how much of it was tested.
+import { expect, test } from "vitest";
+import { drill } from "../../../../test/simulator/drill.ts";
+import { addCart, addWorker } from "../../../../test/simulator/model/objects.ts";
+import type { World } from "../../../../test/simulator/model/world.ts";
+import type { Scenario } from "../../../../test/simulator/simulate.ts";
+import { foldRun } from "../../../measure/fold/fold.ts";
+import { printRecord } from "../../../measure/fold/print-record.ts";
+import { documentText } from "../../../report/document/text.ts";
+import { suiteDocument, toSuite } from "../../../report/run/suite.ts";
+import { ENGLISH } from "../../../text/say.ts";
+
+const SLOW = { podStartMs: 8000, tolerationMs: 300_000 };
+
+function prepare(world: World) {
+  addWorker(world.cluster());
+  addCart(world.cluster(), "deployments", "till");
+  addCart(world.cluster(), "deployments", "cart");
+}
+
+/** `cells` are those of the suite's table, by workload. */
+async function run(name: string, scenario: Scenario) {
+  const { events, outcome, summary } = await drill(`application/${name}`, { prepare, ...scenario });
+  const record = printRecord(foldRun(events, { head: "", problem: null }));
+  const { sections } = suiteDocument(toSuite([record]), ENGLISH);
+  const text = documentText(
+    { opening: [], sections: sections.filter(({ isAlwaysShown }) => isAlwaysShown) },
+    { width: 200, color: false, language: ENGLISH },
+  );
+  const rows = [...text.matchAll(/^ +demo\/(\w+) +(.*)$/gm)];
+  return { outcome, summary, cells: Object.fromEntries(rows.map((row) => row.slice(1))) };
+}
+
+test("only real requests within a limit earn a tick", async () => {
+  const { outcome, cells } = await run("rolling-restart", {
+    set: { workloads: "web,worker,-cart" },
+  });
+  expect(outcome).toBe("passed");
+  expect(cells).toEqual({
+    web: "✓ 0 requests failed",
+    worker: "○ 1 of 1 ready (replicas only)",
+    till: expect.stringContaining("○ 0 requests failed (not selected)"),
+    cart: "– left out",
+  });
+});
+
+test("a workload whose other replicas serve gets no tick while one keeps crashing", async () => {
+  const { outcome, cells } = await run("pod-crash", {
+    traits: { habits: { web: { crashesAfterMs: 1000 } } },
+  });
+  expect([outcome, cells.web]).toEqual(["failed", "✗ keeps crashing"]);
+});
+
+test("the undo is not taken for a worker's recovery", async () => {
+  const { outcome, cells } = await run("worker-loss", {
+    traits: SLOW,
+    set: { workloads: "web,worker,-cart", node: "w-1" },
+  });
+  expect([outcome, cells.worker]).toEqual(["passed", "– down until the undo"]);
+});
+
+test.each([
+  ["web,-cart", "inconclusive"],
+  ["web,cart", "failed"],
+])("with workloads=%s, the loss of web's dependency is %s", async (workloads, expected) => {
+  const { outcome, summary } = await run("worker-loss", {
+    traits: { ...SLOW, habits: { web: { needs: "cart" } } },
+    set: { workloads, node: "w-1" },
+  });
+  expect(outcome).toBe(expected);
+  expect(summary.includes("also ran demo/cart")).toBe(expected === "inconclusive");
+});
+
+test("a left-out neighbour doesn't excuse a workload that lost its own only pod", async () => {
+  const { outcome } = await run("worker-loss", {
+    traits: SLOW,
+    set: { workloads: "cart,-store", node: "w-1" },
+    prepare: (world) => {
+      for (const name of ["cart", "till", "store"]) addCart(world.cluster(), "deployments", name);
+    },
+  });
+  expect(outcome).toBe("failed");
+});
