@@ -11,7 +11,7 @@ import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
 import { oneLine } from "../../report/html/escape.ts";
-import { closeActive, isRunnerAlive, listActive } from "../../runner/state.ts";
+import { type ActiveRun, closeActive, isRunnerAlive, listActive } from "../../runner/state.ts";
 import { targetText, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 import { holdsWithin } from "../../util/poll.ts";
@@ -89,19 +89,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     io.stdout.write(
       `${where} is gone (stopped ${stopped.join(", ") || "nothing: it was not running"})\n`,
     );
-    for (const active of listRuns()) {
-      // A live runner undoes its own faults.
-      if (!isRunnerAlive(io.home, active)) {
-        const [{ undoCommands }, { messageText }] = await Promise.all([
-          import("../../app/recover/undo-commands.ts"),
-          import("../../text/say.ts"),
-        ]);
-        const { restored, left } = await undoCommands(io, active);
-        for (const line of [...restored, ...left])
-          io.stdout.write(`${oneLine(messageText(line))}\n`);
-      }
-      closeActive(io.home, active.run);
-    }
+    for (const active of listRuns()) await closeRun(io, active);
   }
   return EXIT.passed;
 }
@@ -138,4 +126,17 @@ function resolveTargetName(text: string, known: readonly TargetName[]): TargetNa
     );
   }
   return all[0] ?? { type: targetTypes[0].type, name };
+}
+
+async function closeRun(io: Io, active: ActiveRun): Promise<void> {
+  // A live runner undoes its own faults.
+  if (!isRunnerAlive(io.home, active)) {
+    const [{ undoCommands }, { messageText }] = await Promise.all([
+      import("../../app/recover/undo-commands.ts"),
+      import("../../text/say.ts"),
+    ]);
+    const { restored, left } = await undoCommands(io, active);
+    for (const line of [...restored, ...left]) io.stdout.write(`${oneLine(messageText(line))}\n`);
+  }
+  closeActive(io.home, active.run);
 }

@@ -11,7 +11,7 @@ const PEER_SERVICE = /-(?:peers?|gossip|gossip-ring|memberlist|raft)$/;
 const PEER_PORT =
   /(?:^|-)(?:peers?|gossip|memberlist|raft|serf\w*|election|follower|epmd|interbroker|intra|redis-bus)(?:-|$)|^(?:tcp-)?(?:cluster|dist)$/;
 const WEBHOOK_SERVICE = /-(?:admission|webhook|webhook-service)$/;
-const WEBHOOK_PORTS = [443, 9443];
+const WEBHOOK_PORTS = new Set([443, 9443]);
 const ORDINAL = /-\d+(?=-|$)/;
 
 /** `services` are those beside it, and `pod` is one of its own. */
@@ -20,8 +20,7 @@ export function isForClients(service: Service, services: readonly Service[], pod
   const { ports = [] } = service.spec ?? {};
   const isUdpOnly = tcpPorts(service).length === 0 && ports.length > 0;
   const isWebhook =
-    WEBHOOK_SERVICE.test(name) &&
-    clientPorts(service).every(({ port }) => WEBHOOK_PORTS.includes(port));
+    WEBHOOK_SERVICE.test(name) && clientPorts(service).every(({ port }) => WEBHOOK_PORTS.has(port));
   return (
     (isUdpOnly || listServingPorts(service).length > 0) &&
     !isWebhook &&

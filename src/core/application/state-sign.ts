@@ -1,5 +1,5 @@
 // Finds a reason to think that a second pod of a workload would not share the first one's data.
-import { type Container, type KubeObject } from "../kube/objects.ts";
+import type { Container, KubeObject } from "../kube/objects.ts";
 import { isStoreName, isStorePort } from "./known-stores.ts";
 import type { StateSign } from "./workload-traits.ts";
 import type { AppWorkload } from "./workloads.ts";

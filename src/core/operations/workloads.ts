@@ -87,11 +87,13 @@ export const workloadOperations = [
     fault: ({ workloads }) => ({ harm: "restarted", names: workloads.map(fullName) }),
     disrupts: ({ workloads }, evidence) => {
       const unfinished = listUnfinished(evidence);
-      const untested = unfinished.filter((each) => !isStuck(each)).map(({ workload }) => workload);
+      const untested = new Set(
+        unfinished.filter((each) => !isStuck(each)).map(({ workload }) => workload),
+      );
       return {
         type: "restart",
         workloads: workloads
-          .filter((each) => each.part !== "worker" || !untested.includes(restartedName(each)))
+          .filter((each) => each.part !== "worker" || !untested.has(restartedName(each)))
           .map(restartedName),
         stuck: unfinished.filter(isStuck).map(({ workload }) => workload),
       };

@@ -4,7 +4,7 @@ import { READ_APPLICATION } from "../../core/application/workloads.ts";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { STAYING_TEXT } from "../../core/kube/drain-filter.ts";
-import { type Node } from "../../core/kube/objects.ts";
+import type { Node } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { WEBHOOK_CONFIGURATIONS } from "../../core/kube/webhooks.ts";
 import { opPermissions } from "../../core/operations/index.ts";
@@ -13,7 +13,7 @@ import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";
 import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { listNodePods, requireKube } from "../shared/kube/kube.ts";
-import { type Stranded } from "./choose.ts";
+import type { Stranded } from "./choose.ts";
 import { prepareDrain } from "./prepare.ts";
 import { type DrainFingerprint, proveDrained, withStayingPods } from "./prove.ts";
 

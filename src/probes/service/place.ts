@@ -4,7 +4,7 @@
 import { openForwarder } from "../../clients/kube/port-forward.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 import { isMeshed } from "../../core/kube/mesh.ts";
-import { type ProbeSpec } from "../../core/probe.ts";
+import type { ProbeSpec } from "../../core/probe.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { probeImage, serviceParams } from "../kinds/service.ts";
 import type { ProbeSetup } from "../protocol.ts";

@@ -4,9 +4,9 @@ import { type ProbeSpec, SAMPLE } from "../../core/probe.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { Answer, Request } from "../request/attempt.ts";
 import { buildRequest, type Sources } from "../request/build.ts";
-import { type RequestSettings } from "../request/fields.ts";
+import type { RequestSettings } from "../request/fields.ts";
 import { fitSlowPage } from "./fit-slow-page.ts";
-import { type AgentLink } from "./link.ts";
+import type { AgentLink } from "./link.ts";
 import type { Destination } from "./requests.ts";
 import {
   type Candidate,

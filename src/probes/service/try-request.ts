@@ -7,8 +7,8 @@ import { type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import type { Answer, Request } from "../request/attempt.ts";
 import { describeFailure } from "../request/build.ts";
-import { type RequestSettings } from "../request/fields.ts";
-import { type AgentLink } from "./link.ts";
+import type { RequestSettings } from "../request/fields.ts";
+import type { AgentLink } from "./link.ts";
 
 /** Network policies and meshes take some seconds to learn of a new pod. */
 const MAX_TRIES = 12;

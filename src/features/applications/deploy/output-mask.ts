@@ -1,6 +1,6 @@
 // Makes the output of pods and checks fit for a journal.
 import type { KubeClient, KubeQuery } from "../../../core/kube/client.ts";
-import { type KubeResource, type Pod } from "../../../core/kube/objects.ts";
+import type { KubeResource, Pod } from "../../../core/kube/objects.ts";
 import { retryRead } from "../../../core/patient-read.ts";
 import { isObject } from "../../../util/json.ts";
 import type { ManifestObject } from "./documents.ts";

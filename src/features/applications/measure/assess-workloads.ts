@@ -9,7 +9,7 @@ import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
 import { distinctTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { splitAdvice } from "../../../text/sentences.ts";
-import { type CauseId, type WorkloadResult } from "../core/records.ts";
+import type { CauseId, WorkloadResult } from "../core/records.ts";
 import { listWatched } from "./workload-facts.ts";
 import { checkWorkloads, describeNoCause, judgeWorkloads } from "./workloads.ts";
 

@@ -50,12 +50,14 @@ export async function readBackends(
     listIfAllowed<WebhookConfiguration>(kube, "validatingwebhookconfigurations", signal),
     listIfAllowed<WebhookConfiguration>(kube, "mutatingwebhookconfigurations", signal),
   ]);
-  const webhookPorts = configurations
-    .flatMap((list) => list ?? [])
-    .flatMap(({ webhooks = [] }) =>
-      webhooks.flatMap(({ clientConfig }) => clientConfig?.service ?? []),
-    )
-    .map(({ namespace, name, port = 443 }) => `${namespace}/${name}:${port}`);
+  const webhookPorts = new Set(
+    configurations
+      .flatMap((list) => list ?? [])
+      .flatMap(({ webhooks = [] }) =>
+        webhooks.flatMap(({ clientConfig }) => clientConfig?.service ?? []),
+      )
+      .map(({ namespace, name, port = 443 }) => `${namespace}/${name}:${port}`),
+  );
   const served = services.flatMap((service) => {
     const name = objectName(service);
     const leadsTo = (pod: Pod): boolean =>
@@ -65,7 +67,7 @@ export async function readBackends(
     const pods = replicas.filter(leadsTo);
     if (pods.length === 0) return [];
     const ports = (service.spec?.ports ?? []).filter(
-      ({ port }) => !webhookPorts.includes(`${name}:${port}`),
+      ({ port }) => !webhookPorts.has(`${name}:${port}`),
     );
     const withoutWebhooks = { ...service, spec: { ...service.spec, ports } };
     const siblings = behind.flatMap((each) => each.services);

@@ -96,16 +96,18 @@ function applyLimit(
     .filter((choice) => choice.kind === "main" && !isOnlooker(choice))
     .filter(({ backend }) => "subject" in chooseRequest(backend.service, backend.pods, params));
   refuseTooMany(basic.length);
-  const beyond = askable
-    .filter((choice) => !basic.includes(choice))
-    .toSorted(
-      (a, b) =>
-        Number(isOnlooker(a)) - Number(isOnlooker(b)) ||
-        KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind),
-    )
-    .slice(MAX_SERVICES - basic.length);
+  const beyond = new Set(
+    askable
+      .filter((choice) => !basic.includes(choice))
+      .toSorted(
+        (a, b) =>
+          Number(isOnlooker(a)) - Number(isOnlooker(b)) ||
+          KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind),
+      )
+      .slice(MAX_SERVICES - basic.length),
+  );
   const request = say`one run asks at most ${MAX_SERVICES} Services and routes`;
-  return choices.map((choice) => (beyond.includes(choice) ? { ...choice, request } : choice));
+  return choices.map((choice) => (beyond.has(choice) ? { ...choice, request } : choice));
 }
 
 function describeChoices(

@@ -67,7 +67,7 @@ export function toDestination(
     url: `tcp://${address(service, port, pods)}`,
     connection: "new",
   };
-  const [settings = bare, ...fallbacks] = [...requests, bare];
+  const [settings, ...fallbacks] = [...requests, bare];
   const object = (each: RequestSettings): Message | undefined =>
     findObjection(service, listServingPorts(service), pods, { subject, settings: each })?.said;
   return (

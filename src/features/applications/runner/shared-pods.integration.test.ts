@@ -65,7 +65,7 @@ async function startSuite() {
 
 test("a later run gets the same pod, without the earlier run's jobs", async () => {
   const { first, provide, linkTo, silences, kube } = await startSuite();
-  await using web = await webServer((_request, response) => void response.end());
+  using web = await webServer((_request, response) => void response.end());
   using link = linkTo();
   const request = await buildRequest(
     requestSettings({ url: `http://${web.host}` }),

@@ -20,11 +20,12 @@ async function stopAt(
   stop = askToStop,
 ) {
   let [stoppedMs, endedMs] = [Number.NaN, Number.NaN];
-  const trigger = at(moment, async (stage) => {
+  const stopLater = async (stage: Parameters<typeof stop>[0]) => {
     await sleep(afterMs, NEVER);
     stoppedMs = monoMs();
     stop(stage);
-  });
+  };
+  const trigger = at(moment, (stage) => void stopLater(stage));
   const run = await drill(`application/${name}`, {
     traits: STUCK,
     prepare: (world) => addCart(world.cluster(), "deployments"),

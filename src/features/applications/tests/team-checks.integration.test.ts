@@ -9,7 +9,7 @@ import { captureIo } from "../../../../test/support/run-cli.ts";
 import { scratchFolder } from "../../../../test/support/scratch-folder.ts";
 import { loadRegistry } from "../../../app/registry.ts";
 import type { DeployedSource } from "../../../core/application/deploy.ts";
-import { type KubeObject, type OwnerReference } from "../../../core/kube/objects.ts";
+import type { KubeObject, OwnerReference } from "../../../core/kube/objects.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { waitWhile } from "../../../util/poll.ts";
 import { isAlive, processStartTime } from "../../../util/process-identity.ts";

@@ -51,11 +51,13 @@ export function listIngressRules(
   const addresses = (status?.loadBalancer?.ingress ?? []).flatMap(
     ({ ip, hostname }) => ip ?? hostname ?? [],
   );
-  const backends = (spec.rules ?? [])
-    .flatMap(({ http }) => http?.paths ?? [])
-    .map(({ backend }) => `${metadata.namespace}/${backend.service?.name}`);
+  const backends = new Set(
+    (spec.rules ?? [])
+      .flatMap(({ http }) => http?.paths ?? [])
+      .map(({ backend }) => `${metadata.namespace}/${backend.service?.name}`),
+  );
   // A chart that ships a class for a cloud's controller gives it the application's own labels.
-  const proxies = candidates.filter(({ service }) => !backends.includes(objectName(service)));
+  const proxies = candidates.filter(({ service }) => !backends.has(objectName(service)));
   const controller = findController(proxies, findClass(ingress, classes), addresses);
   const isCanary = findAnnotation(ingress, /\/canary$/) === "true";
   const rewrite =

@@ -1,7 +1,7 @@
 // Journals the events and logs of the workloads that a run failed. No verdict depends on them.
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { SAMPLE } from "../../../../core/probe.ts";
-import { type ProbeRow, type RunEvent } from "../../../../core/records/event.ts";
+import type { ProbeRow, RunEvent } from "../../../../core/records/event.ts";
 import { type Journal, readJournal } from "../../../../journal/journal.ts";
 import { foldRun } from "../../../../measure/fold/fold.ts";
 import type { RunObserver } from "../../../../runner/run/observer.ts";
@@ -9,11 +9,7 @@ import type { RunOptions } from "../../../../runner/run-options.ts";
 import { say } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import { deadline, wallNow } from "../../../../util/clock.ts";
-import {
-  type PodChange,
-  type WorkloadDiagnosed,
-  type WorkloadWatched,
-} from "../../core/records.ts";
+import type { PodChange, WorkloadDiagnosed, WorkloadWatched } from "../../core/records.ts";
 import { diagnoseWorkload } from "./diagnose-workload.ts";
 import { type PodLog, readPodLog } from "./pod-log.ts";
 

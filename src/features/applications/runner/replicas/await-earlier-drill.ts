@@ -104,11 +104,13 @@ function refuseLeftDown(
       assertion === "workloads-available" && (params["namespace"] ?? params["name"]) === undefined,
   );
   if (!needsAll) return;
-  const left = listLeftDown(home)
-    .filter((each) => each.target.fingerprint === target.fingerprint)
-    .flatMap(({ working }) => working.map(workingKey));
+  const left = new Set(
+    listLeftDown(home)
+      .filter((each) => each.target.fingerprint === target.fingerprint)
+      .flatMap(({ working }) => working.map(workingKey)),
+  );
   const down = unfinished
-    .filter(({ kind, object }) => left.includes(workingKey({ kind, name: objectName(object) })))
+    .filter(({ kind, object }) => left.has(workingKey({ kind, name: objectName(object) })))
     .filter(({ kind, object }) => !isFullyAvailable(readWorkloadStatus(kind, object)))
     // A pod that has just started may be the team's repair.
     .filter(
