@@ -137,10 +137,17 @@ function tableLines(shown: Table, options: TextOptions): Lines {
   );
   const fits = (): boolean =>
     widths.reduce((sum, width) => sum + GAP.length + width, 0) <= options.width;
+  // A name can't be wrapped, and would push the rest of its row out of line.
+  const floors = columns.map((_, at) =>
+    all
+      .flatMap((row) => wrapColumns(print(row[at]), MIN_COLUMN))
+      .reduce((max, line) => Math.max(max, displayWidth(line)), MIN_COLUMN),
+  );
   while (!fits()) {
-    const widest = Math.max(...widths);
-    if (!isCompact || widest <= MIN_COLUMN) return cardLines(shown, options);
-    widths[widths.indexOf(widest)] = widest - 1;
+    const shrinkable = widths.map((width, at) => (width > (floors[at] ?? 0) ? width : 0));
+    const widest = Math.max(...shrinkable);
+    if (!isCompact || widest === 0) return cardLines(shown, options);
+    widths[shrinkable.indexOf(widest)] = widest - 1;
   }
   return all.flatMap((row, index) => {
     const wrapped = row.map((cell, at) => wrapColumns(print(cell), widths[at] ?? 0));

@@ -8,6 +8,7 @@ import { recordedText } from "../../../core/records/recorded.ts";
 import { type CheckResult, results, worstVerdict } from "../../../measure/checkers/checker.ts";
 import { limitText } from "../../../measure/findings/names.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
+import { faultText } from "../../../measure/fold/fault-text.ts";
 import { limitStrain } from "../../../measure/fold/limit-usage.ts";
 import { joinSentences } from "../../../measure/fold/words.ts";
 import { listHarms } from "../../../measure/harms/list.ts";
@@ -25,6 +26,8 @@ interface Measurements extends WorkloadFacts {
   readonly name: string;
   /** The worst result of its requests against the playbook's limits. */
   readonly worst: ObjectiveResult<Text> | undefined;
+  /** Undefined if the run had several. */
+  readonly fault: Text | undefined;
   readonly harms: readonly Harm<Text>[];
   /** Each of its probes ended with an answer, after the fault. */
   readonly isAnswering: boolean;
@@ -38,12 +41,14 @@ export function judgeWorkloads(
 ): readonly WorkloadResult<Text>[] {
   const all = listWorkloadFacts(collected);
   const harms = all.length === 0 ? [] : listHarms(collected, evidence);
+  const faults = evidence.windows.filter(({ isFault }) => isFault);
   return all.flatMap((facts) => {
     const { watched, hit, isStuck, placed } = facts;
     const { name, kind } = watched.traits;
     const seen: Measurements = {
       ...facts,
       name,
+      fault: faults.length === 1 ? faults.map((each) => faultText(each))[0] : undefined,
       worst: findWorstResult(watched, collected, judge),
       harms: harms.filter(({ subject }) => watched.probes.includes(subject)),
       isAnswering: watched.probes.every((probe) => endsWithAnswer(probe, evidence)),
@@ -177,9 +182,25 @@ function describeResult(result: ObjectiveResult<Text>, seen: Measurements): Row 
     measured: qualify(isCount ? say`${measured} failed{@workload}` : measured, seen),
     limit: limitText(spec.promise),
     strain: limitStrain(result),
-    because,
+    because: (isCount && describeCount(result, seen)) || because,
     ...(verdict === "met" && findGap(seen) !== null && { isPartial: true }),
   };
+}
+
+/** Names the Service or route, which the team knows, instead of its probe. */
+function describeCount(
+  { verdict, spec, measured }: ObjectiveResult<Text>,
+  { placed, watched, fault }: Measurements,
+): Text | undefined {
+  const subject = placed.find(({ probe }) => spec.probes.includes(probe))?.subject;
+  if (
+    verdict === "inconclusive" ||
+    watched.role === undefined ||
+    subject === undefined ||
+    fault === undefined
+  )
+    return undefined;
+  return say`${measured} to ${subject} failed after ${fault} (${say`limit ${limitText(spec.promise)}`}).`;
 }
 
 function qualify(figure: Text, seen: Measurements): Text {

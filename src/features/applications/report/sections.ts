@@ -5,6 +5,7 @@ import {
   badge,
   code,
   type Inline,
+  list,
   paragraph,
   phrase,
   plainTable,
@@ -57,11 +58,27 @@ export function deployedPart({ facts }: RunRecord): Section | null {
   };
 }
 
+/** A remark in brackets would make each row several lines high, so it becomes a footnote. */
+const REMARK = / ?[(（]((?:[^()（）]|\([^()]*\))+)[)）]/g;
+
 export function workloadMatrix(records: readonly RunRecord[]): Section | null {
   const matrix = tabulateWorkloads(records);
   if (matrix === null) return null;
   const title = say`Workloads`;
-  const hasPartial = matrix.rows.some(({ cells }) => cells.some((cell) => cell?.isPartial));
+  const results = matrix.rows.flatMap(({ cells }) => cells).filter((cell) => cell !== null);
+  const notes = [
+    ...new Set(
+      results.flatMap(({ measured }) =>
+        [...measured.matchAll(REMARK)].map(([, note = ""]) => note),
+      ),
+    ),
+  ];
+  const legend = [
+    ...(results.some(({ isPartial }) => isPartial)
+      ? [say`${PARTIAL_SIGN} means partly tested.`]
+      : []),
+    ...notes.map((note, index) => `[${index + 1}] ${note}`),
+  ];
   return {
     id: "workloads",
     title,
@@ -72,15 +89,22 @@ export function workloadMatrix(records: readonly RunRecord[]): Section | null {
         captionHidden: true,
         isCompact: true,
         columns: [say`Workload`, ...matrix.columns].map((each) => ({ title: each })),
-        rows: matrix.rows.map(({ workload, cells }) => [workload, ...cells.map(cellBadge)]),
+        rows: matrix.rows.map(({ workload, cells }) => [
+          workload,
+          ...cells.map((cell) => cellBadge(cell, notes)),
+        ]),
       }),
-      hasPartial && paragraph(say`${PARTIAL_SIGN} means partly tested.`),
+      list(legend),
     ],
   };
 }
 
-function cellBadge(cell: WorkloadResult | null): Inline {
+function cellBadge(cell: WorkloadResult | null, notes: readonly string[]): Inline {
   if (cell === null) return badge("none", say`not tested`);
-  if (cell.isPartial === true) return badge("none", cell.measured, PARTIAL_SIGN);
-  return badge(cell.isAdvisory === true ? "none" : cell.verdict, cell.measured);
+  const figure = cell.measured.replace(
+    REMARK,
+    (_all, note: string) => ` [${notes.indexOf(note) + 1}]`,
+  );
+  if (cell.isPartial === true) return badge("none", figure, PARTIAL_SIGN);
+  return badge(cell.isAdvisory === true ? "none" : cell.verdict, figure);
 }

@@ -27,7 +27,11 @@ async function run(name: string, scenario: Scenario) {
     { opening: [], sections: sections.filter(({ isAlwaysShown }) => isAlwaysShown) },
     { width: 200, color: false, language: ENGLISH },
   );
-  const rows = [...text.matchAll(/^ +demo\/(\w+) +(.*)$/gm)];
+  const spelledOut = text.replace(
+    /(?<!- )\[(\d)\]/g,
+    (mark) => `(${text.split(`- ${mark} `)[1]?.split("\n")[0]})`,
+  );
+  const rows = [...spelledOut.matchAll(/^ +demo\/(\w+) +(.*)$/gm)];
   return { outcome, summary, cells: Object.fromEntries(rows.map((row) => row.slice(1))) };
 }
 
