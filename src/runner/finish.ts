@@ -175,11 +175,12 @@ export function ownLeftovers(
  * created any.
  */
 export async function probingPodLeftovers(
-  { kube }: Target,
+  { kube, environment }: Target,
   runId: string,
   signal: AbortSignal,
 ): Promise<readonly Op[]> {
-  const hasPod = kube !== null && (await hasProbingPod(kube, runId, signal));
+  const owner = environment === "disposable" ? null : runId;
+  const hasPod = kube !== null && (await hasProbingPod(kube, owner, signal));
   return hasPod ? [deleteRunCanaries(runId, PROBES_NAMESPACE)] : [];
 }
 

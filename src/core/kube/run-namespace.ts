@@ -52,13 +52,17 @@ export async function ensureNamespace(
   return name;
 }
 
-/** Whether the run has a pod in the namespace that stays, whose clean-up then covers that too. */
+/**
+ * Whether the run has a pod in the namespace that stays, whose clean-up then covers that too. Null
+ * stands for any owner: on a disposable cluster, the pod may belong to the run's suite.
+ */
 export async function hasProbingPod(
   kube: KubeClient,
-  runId: string,
+  runId: string | null,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const query = { namespace: PROBES_NAMESPACE, labelSelector: `${RUN_LABEL}=${runLabel(runId)}` };
+  const labelSelector = runId === null ? RUN_LABEL : `${RUN_LABEL}=${runLabel(runId)}`;
+  const query = { namespace: PROBES_NAMESPACE, labelSelector };
   const pods = await orUnknown(patientKube(kube).list("pods", query, signal));
   return pods !== null && pods.items.length > 0;
 }

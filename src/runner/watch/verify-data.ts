@@ -192,7 +192,7 @@ async function checkCaches(
   const etcd = target.capabilities.has("etcd") ? target.etcd : null;
   // Deleting a namespace takes six seconds. Elsewhere, the role may not write beside the probing pod.
   const isShared =
-    target.environment === "disposable" && (await hasProbingPod(target.kube, runId, budget.signal));
+    target.environment === "disposable" && (await hasProbingPod(target.kube, null, budget.signal));
   const namespace = isShared ? PROBES_NAMESPACE : undefined;
   // Await here, because the deadline is disposed when this function returns.
   return await checkWatchCaches(

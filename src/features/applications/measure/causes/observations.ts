@@ -62,7 +62,15 @@ function describeWay({ placed }: FailedRequest): string {
   return placed.route?.name ?? placed.request;
 }
 
-function describeMoment({ pods, terminations, sinceArrivalMs }: FailedRequest): Text {
+function describeMoment({
+  pods,
+  terminations,
+  sinceArrivalMs,
+  placed,
+  error,
+}: FailedRequest): Text {
+  if (placed.route !== undefined && error === "refused")
+    return say`at the controller ${placed.route.controller}`;
   if (pods === "none") return say`while no pod was ready`;
   if (pods === "dead") return say`while a dead pod still counted as ready`;
   const isNew = Number.isFinite(sinceArrivalMs);
