@@ -35,7 +35,9 @@ export function documentMarkdown(
   let room = maxBytes - OMISSION_BYTES - Buffer.byteLength(written.join("") + footer);
   const omitted: Text[] = [];
   for (const each of sections) {
-    const text = print(writeBlocks([unfold(each.title, ...withSummary(each))], each.title));
+    const blocks =
+      each.isAlwaysShown === true ? each.body : [unfold(each.title, ...withSummary(each))];
+    const text = print(writeBlocks(blocks, each.title));
     if (Buffer.byteLength(text) > room) omitted.push(each.title);
     else {
       written.push(text);

@@ -67,7 +67,7 @@ export interface Section {
   /** With one, a page collapses the section to its title and this. */
   readonly summary?: Inline;
   /** Starts expanded all the same, because it holds a problem. */
-  readonly isOpen?: boolean /** A terminal shows it below the first screen, even without --verbose. */;
+  readonly isOpen?: boolean /** It follows the first screen, uncollapsed and even without --verbose. */;
   readonly isAlwaysShown?: boolean;
 
   readonly body: Blocks;

@@ -27,6 +27,8 @@ export interface TabledRun {
   readonly record: RunRecord | null;
   /** The reason that it has no record. */
   readonly why?: Text | undefined;
+  /** A table below the opening lists its workloads, so only the worst is named here. */
+  readonly hasWorkloadTable?: boolean;
 }
 
 export const STATUS_SIGN: Readonly<Record<DrillStatus, string>> = {
@@ -123,7 +125,10 @@ function tabulate(runs: readonly TabledRun[]): Table["rows"] {
 }
 
 /** A run's worst figure, and below it what must never be out of sight. */
-function listRows({ name, status, record, why }: TabledRun, room: number): Table["rows"] {
+function listRows(
+  { name, status, record, why, hasWorkloadTable = false }: TabledRun,
+  room: number,
+): Table["rows"] {
   const findings = record?.findings ?? [];
   const worst = findLead(findings);
   const describe = ({ subject, what, figure, limit }: Finding): readonly Inline[] => {
@@ -138,7 +143,10 @@ function listRows({ name, status, record, why }: TabledRun, room: number): Table
       each !== worst &&
       each.figure !== null &&
       (["broken", "down", "loss", "harm"].includes(each.kind) ||
-        (each.kind === "workload" && each.verdict !== "met" && each.verdict !== null)),
+        (each.kind === "workload" &&
+          !hasWorkloadTable &&
+          each.verdict !== "met" &&
+          each.verdict !== null)),
   );
   return [
     [

@@ -44,7 +44,15 @@ export function suiteDocument({ runs, leftBroken }: Suite, language: Language): 
   const records = runs.flatMap(({ record }) => record ?? []);
   const outcome = worstOutcome(runs.map(({ status }) => status));
   const tally = tallyDrills(runs, 0);
-  const opening = openRuns({ outcome, leftBroken }, tally, runs);
+  const sections = sortSources(featureSections)
+    .flatMap(({ ofSuite }) => ofSuite?.(records) ?? [])
+    .filter((each) => each !== null);
+  const hasWorkloadTable = sections.some(({ isAlwaysShown }) => isAlwaysShown);
+  const opening = openRuns(
+    { outcome, leftBroken },
+    tally,
+    runs.map((run) => ({ ...run, hasWorkloadTable })),
+  );
   const unexplained = leftBroken &&
     !records.some((record) => record.leftBroken) && {
       sentence: say`The cluster did not recover after the last drill, so the others did not run.`,
@@ -54,8 +62,6 @@ export function suiteDocument({ runs, leftBroken }: Suite, language: Language): 
     title: say`Suite of ${counted(runs.length, "drill")}`,
     labels: [],
     opening: layOutOpening({ ...opening, ...unexplained }, language),
-    sections: sortSources(featureSections)
-      .flatMap(({ ofSuite }) => ofSuite?.(records) ?? [])
-      .filter((each) => each !== null),
+    sections,
   };
 }
