@@ -63,7 +63,7 @@ export function watchNodeLeases(
 ): LeaseWatch | undefined {
   const { kube } = target;
   const risky = listRiskySteps(playbook, registry);
-  if (kube === null || risky.size === 0) return undefined;
+  if (kube === null || risky.size === 0 || testsOnlyApplication(playbook, target)) return undefined;
   const trials: Trial[] = [];
   /** A victim is a bystander of a later fault only if it has renewed since this time. */
   const hitAtMs = new Map<string, number>();
@@ -146,6 +146,15 @@ export function watchNodeLeases(
     },
     [Symbol.asyncDispose]: () => poller[Symbol.asyncDispose](),
   };
+}
+
+/** The nodes of such a cluster are not the team's, and waiting for their leases takes seconds. */
+function testsOnlyApplication({ probes }: Playbook, { environment }: Target): boolean {
+  return (
+    environment === "disposable" &&
+    probes.length > 0 &&
+    probes.every(({ params }) => params["others"] === true)
+  );
 }
 
 /** Returns whether it is known of every node if it renews its lease. */
