@@ -158,8 +158,8 @@ test("the workload with the longest outage comes first", async () => {
   const shown = await RESULTS["twenty workloads"]?.();
   const rows =
     shown?.document.opening.find((block) => block !== false && block.type === "table")?.rows ?? [];
-  const seconds = rows.map(
-    ([, figure = ""]) => Number.parseFloat(messageText(inlineText(figure))) || 0,
+  const seconds = rows.map(([, figure = ""]) =>
+    Number(/^[\d.]+(?= s)/.exec(messageText(inlineText(figure)))?.[0] ?? 0),
   );
   expect(new Set(seconds).size).toBeGreaterThan(5);
   expect(seconds).toEqual(seconds.toSorted((a, b) => b - a));

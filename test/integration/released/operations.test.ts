@@ -17,6 +17,7 @@ function withoutAdditions(schema: unknown): unknown {
       op: { const: string };
       fetch?: unknown;
       kit?: unknown;
+      workloads?: { items: { properties: object } };
       packing?: { enum: string[] };
     };
   };
@@ -27,6 +28,11 @@ function withoutAdditions(schema: unknown): unknown {
   if (properties.op.const === "network.cut") Reflect.deleteProperty(properties, "closesEntrances");
   if (properties.op.const === "snapshot.unpack" && properties.packing)
     properties.packing.enum = properties.packing.enum.filter((name) => name !== "xz");
+  if (["kube.drain", "kube.restart"].includes(properties.op.const)) {
+    for (const field of ["endsAtCrashLoop", "staying"]) Reflect.deleteProperty(properties, field);
+    for (const field of ["alias", "part"])
+      Reflect.deleteProperty(properties.workloads?.items.properties ?? {}, field);
+  }
   return copy;
 }
 

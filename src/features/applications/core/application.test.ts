@@ -61,6 +61,17 @@ test("every workload is in the group of a worker that runs it", () => {
   ]);
 });
 
+test("of two workers, the one without a store's majority is taken", () => {
+  const web = workload("web", ["a", "a", "b"]);
+  const store = { ...web, controller: { ...web.controller, kind: "statefulsets" } } as AppWorkload;
+  const pick = (one: AppWorkload, ...workers: string[]) => groupByNode([one], workers)[0]?.node;
+  expect([pick(store, "a", "b"), pick(store, "a", "b", "c"), pick(web, "a", "b")]).toEqual([
+    "b",
+    "a",
+    "a",
+  ]);
+});
+
 test("the serving container is the one with the clients' port, not an exporter", () => {
   const containers = [
     { name: "exporter", ports: [{ containerPort: 9090 }] },

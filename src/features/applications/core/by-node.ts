@@ -15,6 +15,7 @@ import { retryRead } from "../../../core/patient-read.ts";
 import type { Playbook } from "../../../core/playbook.ts";
 import { ownerKind } from "../../../core/records/reach.ts";
 import { compareText } from "../../../util/compare.ts";
+import { isBareMajority } from "./majority.ts";
 
 export interface NodeGroup {
   /** Undefined if none of its workloads runs on a worker. */
@@ -96,7 +97,7 @@ export function groupByNode(
   let left = workloads;
   for (;;) {
     const loads = workers
-      .map((node) => describeLoad(node, left, { spared, earnsRun }))
+      .map((node) => describeLoad(node, left, { spared, earnsRun }, workers.length))
       .filter(({ hit }) => hit.length > 0)
       .toSorted(compareLoads);
     const best =
@@ -116,6 +117,7 @@ function compareLoads(a: Load, b: Load): number {
   return (
     a.harmed - b.harmed ||
     b.earning - a.earning ||
+    a.quorums - b.quorums ||
     b.hit.length - a.hit.length ||
     b.pods - a.pods ||
     compareText(a.node, b.node)
@@ -126,15 +128,24 @@ function describeLoad(
   node: string,
   workloads: readonly AppWorkload[],
   { spared, earnsRun }: Required<Grouping>,
+  workers: number,
 ) {
   const isHere = ({ spec }: Pod): boolean => spec?.nodeName === node;
   const hit = workloads.filter(({ pods }) => pods.some(isHere));
   const harmed = spared.filter(
     ({ pods }) => (pods.length > 0 && pods.every(isHere)) || pods.filter(isHere).some(isStateful),
   );
+  // One of two workers must hold the majority of a store, which is no fault of the application.
+  const quorums = hit.filter(
+    ({ controller, pods }) =>
+      workers === 2 &&
+      controller?.kind === "statefulsets" &&
+      isBareMajority(pods.filter(isHere).length, pods.length),
+  );
   return {
     node,
     hit,
+    quorums: quorums.length,
     earning: hit.filter(earnsRun).length,
     harmed: harmed.length,
     pods: hit.flatMap(({ pods }) => pods).filter(isHere).length,

@@ -97,6 +97,8 @@ export type CauseId =
   | "killed-by-probe"
   | "out-of-memory"
   | "crash-loop"
+  | "never-ready"
+  | "majority-lost"
   | "unschedulable"
   | "route-controller"
   | "no-reconnect"

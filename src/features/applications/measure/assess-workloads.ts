@@ -91,7 +91,10 @@ function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarte
           : joinSentences(advice, say`The report has each workload's patch.`),
     };
   }
-  if (verdict === "missed") return { ...draft, cause: describeNoCause(name) };
+  if (verdict === "missed") {
+    const { what: cause, advice } = splitAdvice(describeNoCause(name));
+    return { ...draft, cause, advice };
+  }
   const chosen = parameters["workloads"];
   if (draft.verdict !== "inconclusive" || limit !== undefined || typeof chosen !== "string")
     return draft;

@@ -253,6 +253,23 @@ test.each<[string, Story]>([
   ["out-of-memory", { changes: [[5, 0, "starting", { reason: "OOMKilled" }]] }],
   ["unschedulable", { changes: [[5, 2, "starting", { reason: "Unschedulable" }]] }],
   ["", { changes: [[5, 2, "starting"]] }],
+  [
+    "never-ready",
+    {
+      changes: [[5, 0, "starting"]],
+      diagnosis: { podEvents: ["Unhealthy: Readiness probe failed: 503"] },
+    },
+  ],
+  [
+    "",
+    {
+      changes: [
+        [5, 0, "starting"],
+        [9, 0, "ready"],
+      ],
+      diagnosis: { podEvents: ["Unhealthy: Readiness probe failed: 503"] },
+    },
+  ],
 ])("a pod that stays down gives the cause %j", (ids, story) => {
   expect(listIds(story, { hit: undefined, hasFailedRequests: false })).toBe(ids);
 });
@@ -335,4 +352,14 @@ test("the patches of a suite merge into one for each object", () => {
       { kind: "PodDisruptionBudget" },
     ],
   );
+});
+
+test("a store that fails after losing two of three pods is told about its quorum", () => {
+  const traits = { kind: "StatefulSet", replicas: 3, pods: onNodes("a", "a", "b") };
+  const afterLosing = (node: string) =>
+    listIds(
+      { traits, changes: [], errors: [status503, 2, 50] },
+      { hit: { type: "node", nodes: [node] } },
+    );
+  expect(["a", "b"].map(afterLosing)).toEqual(["majority-lost", ""]);
 });

@@ -64,6 +64,7 @@ function readFailure(
   return {
     ...readCourse(watched),
     type: hit?.type,
+    lostNodes: hit?.type === "node" ? (hit.nodes ?? []) : [],
     faultAtMs,
     path: findPath(listAsked(watched.probes, evidence)),
     isStuck,

@@ -229,5 +229,5 @@ export function checkWorkloads(workloads: readonly WorkloadResult<Text>[]): read
 }
 
 export function describeNoCause(name: string): Text {
-  return say`Cause not found for ${name}. The report shows what its pods were doing.`;
+  return say`Cause not found for ${name}. Check its errors, events and logs in the report.`;
 }

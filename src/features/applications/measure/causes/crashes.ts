@@ -1,4 +1,4 @@
-// Why a workload's containers stopped again after the fault.
+// The reasons that a workload's containers stopped again, or never became ready, after the fault.
 import { say, type Text } from "../../../../text/say.ts";
 import type { PodPhase } from "../pod-history.ts";
 import type { Cause, Failure } from "./failure.ts";
@@ -16,9 +16,20 @@ export function explainCrashes(failure: Failure): readonly Cause[] {
     const text = say`Likely cause: a container of ${name} ran out of memory (OOMKilled). Raise its memory limit, or make it use less.`;
     return [{ id: "out-of-memory", text, patch: "" }];
   }
-  if (!isCrashLooping) return [];
+  if (!isCrashLooping) return explainUnready(failure);
   const text = say`Likely cause: a container of ${name} keeps exiting after it starts (CrashLoopBackOff). Fix the error in its log.`;
   return [{ id: "crash-loop", text, patch: "" }];
+}
+
+function explainUnready({ traits: { name }, history, diagnoses }: Failure): readonly Cause[] {
+  const unready = diagnoses.find(
+    ({ pod, podEvents }) =>
+      history.findLast((phase) => phase.pod === pod)?.state === "starting" &&
+      podEvents.some((line) => line.includes("Readiness probe failed")),
+  );
+  if (unready === undefined) return [];
+  const text = say`Likely cause: pod ${unready.pod} of ${name} runs, but keeps failing its readiness probe. Check its events and log in the report for what it is waiting for.`;
+  return [{ id: "never-ready", text, patch: "" }];
 }
 
 /** A pod's status keeps the reason of a stop from before the run. */

@@ -22,6 +22,7 @@ export interface Failure extends Course {
   /** Undefined if no fault reached its pods. */
   readonly type: Disruption["type"] | undefined;
   readonly faultAtMs: number;
+  readonly lostNodes: readonly string[];
   /** A page that suits a readiness probe; null if none was asked. */
   readonly path: string | null;
   /** Its pods could not be evicted or replaced. */

@@ -35,7 +35,7 @@ function findEarlyTraffic(failure: Failure): Cause | null {
   if (!hasReadinessProbe && (isWarmingUp || isCommon(requests, mayHaveMetClosedPort)))
     return {
       id: "no-readiness-probe",
-      text: say`Likely cause: ${name} has no readiness probe, so new pods get requests before they can answer. Add one to container "${container}".`,
+      text: say`Likely cause: ${name} has no readiness probe, so new pods get requests before they can answer. Add a readiness probe to container "${container}".`,
       patch: readinessPatch(traits, path),
     };
   if (!isWarmingUp) return null;

@@ -1,4 +1,5 @@
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
+import { opFacts } from "../../../../core/operations/index.ts";
 import type { StepIntent } from "../../../../core/records/event.ts";
 import type { ObserveRun } from "../../../../runner/run/observer.ts";
 import { holdsWithin } from "../../../../util/poll.ts";
@@ -45,8 +46,6 @@ export const observeReplicas: ObserveRun = ({ playbook, target: { kube } }) => {
 };
 
 function listVictims({ victims, breaks }: StepIntent): readonly string[] {
-  const killed = breaks.flatMap((op) =>
-    op.op === "container.kill" ? [`${op.namespace}/${op.pod}`] : [],
-  );
+  const killed = breaks.flatMap((op) => opFacts(op).disrupts?.(op, null)?.pods ?? []);
   return [...victims, ...killed];
 }
