@@ -27,7 +27,7 @@ export function clusterLookup(
   timeoutMs: number,
   // A fresh resolver gets a new source port. Connection tracking would keep routing an old port to
   // a dead DNS pod.
-  newResolver = (): AddressResolver => new Resolver({ timeout: timeoutMs, tries: 1 }),
+  newResolver = (): AddressResolver => createResolver(timeoutMs),
 ): LookupFunction {
   const clusterDomain = /^search\s.*?\ssvc(\.\S+)/m.exec(resolvConf)?.[1];
   let known: readonly (readonly [name: string, family: 4 | 6])[] | null = null;
@@ -64,4 +64,9 @@ export function clusterLookup(
       (error: NodeJS.ErrnoException) => done(error, ""),
     );
   };
+}
+
+/** Node takes only whole milliseconds, and a deadline may derive from a measured time. */
+export function createResolver(timeoutMs: number): AddressResolver {
+  return new Resolver({ timeout: Math.ceil(timeoutMs), tries: 1 });
 }

@@ -7,7 +7,7 @@ import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { serviceParams } from "../kinds/service.ts";
 import { buildRequest } from "../request/build.ts";
-import { clusterLookup } from "./cluster-dns.ts";
+import { clusterLookup, createResolver } from "./cluster-dns.ts";
 import type { AgentLink } from "./link.ts";
 import { createPod } from "./pod.ts";
 import { chooseRequest, servesQuickly, tryRequest } from "./try-request.ts";
@@ -108,4 +108,8 @@ test("the probing pod omits runAsUser if the cluster rejects it, as OpenShift do
   };
   await createPod({ ...kube, create } as never, request, signal);
   expect(users).toEqual([expect.any(Number), undefined]);
+});
+
+test("a resolver takes a deadline with a fraction", () => {
+  expect(() => createResolver(14_012.3)).not.toThrow();
 });
