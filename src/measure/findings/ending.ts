@@ -40,6 +40,7 @@ export function endingDrafts(ending: Ending, collected: Collected): readonly Dra
         subject: collected.down?.found[index]?.name ?? subject,
         what,
         figure: say`still down`,
+        event: `workload ${collected.down?.found[index]?.name ?? index}`,
         verdict: collected.down?.isExcused === true ? null : "missed",
       }),
     ),

@@ -15,7 +15,13 @@ import type { Draft } from "./draft.ts";
 type Settled = SettledHarm<Text>;
 
 export function harmDrafts(harms: readonly Settled[], collected: Collected): readonly Draft[] {
-  const open = harms.filter(({ status }) => status !== "judged" && status !== "fault");
+  // An onlooker's workload has a finding of its own.
+  const onlookers = new Set(
+    collected.placed.flatMap(({ probe, isOnlooker }) => (isOnlooker === true ? [probe] : [])),
+  );
+  const open = harms.filter(
+    ({ status, subject }) => status !== "judged" && status !== "fault" && !onlookers.has(subject),
+  );
   // One outage reaches several probes.
   const events = groupBy(
     open.toSorted((a, b) => b.durationMs - a.durationMs),

@@ -45,7 +45,10 @@ export function fitNextStep(draft: Draft, collected: Collected): NextStep<Text> 
     };
   if (kind === "down" && !run.target.throwAway)
     return {
-      text: say`Fix the cause now: Firedrill can't undo it. Then check the cluster:`,
+      text: joinSentences(
+        advice ?? "",
+        say`Fix the cause now: Firedrill can't undo it. Then check the cluster:`,
+      ),
       commands: [shellWords(["firedrill", "status", targetName(run)])],
     };
   if (verdict === "met") return null;

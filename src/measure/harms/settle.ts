@@ -57,16 +57,20 @@ function judgesStore(spec: ObjectiveSpec, store: string, collected: Collected): 
 
 function judgesProbe(
   spec: ObjectiveSpec,
-  { subject, durationMs, untilUndo }: Harm<Text>,
+  { subject, durationMs, untilUndo, count }: Harm<Text>,
   window: FaultWindow,
   evidence: Evidence,
 ): boolean {
   const { promise } = spec;
   const isSubject = ({ series }: Timeline): boolean => series.probe === subject;
   if (!boundWindows(spec, evidence).includes(window)) return false;
+  // The undo cuts a count short, which matters only while that is within its limit.
+  // The harm may include one request from just before the fault.
+  const isExceeded = promise.kind === "failed-requests" && count - 1 > promise.limit;
   if (countsRequests(promise))
     return (
-      untilUndo !== true && countedTimelines({ spec, promise, window, evidence }).some(isSubject)
+      (untilUndo !== true || isExceeded) &&
+      countedTimelines({ spec, promise, window, evidence }).some(isSubject)
     );
   if (!isServiceRto(spec) || !pickTimelines(evidence, spec.probes).timelines.some(isSubject))
     return false;
