@@ -43,14 +43,13 @@ export function fitNextStep(draft: Draft, collected: Collected): NextStep<Text> 
       text: adviseRepair(collected),
       commands: [shellWords(["firedrill", "recover", run.run])],
     };
-  if (kind === "down" && !run.target.throwAway)
+  if (kind === "down" && !run.target.throwAway) {
+    const fix = say`Fix the cause now: Firedrill can't undo it. Then check the cluster:`;
     return {
-      text: joinSentences(
-        advice ?? "",
-        say`Fix the cause now: Firedrill can't undo it. Then check the cluster:`,
-      ),
+      text: advice === undefined ? fix : joinSentences(advice, fix),
       commands: [shellWords(["firedrill", "status", targetName(run)])],
     };
+  }
   if (verdict === "met") return null;
   if (verdict === null && remedy === undefined)
     return advice === undefined ? null : { text: advice, commands: [] };
