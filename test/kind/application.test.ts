@@ -41,7 +41,7 @@ describe("a new cluster for each command", ready, () => {
     expect(green).toMatch(/default\/web +[\d.]+ s \(timer shortened by 30 s\)/);
     expect(listClusters()).toBe(before);
     expect(cli.record().facts?.deployed).toMatchObject({
-      sources: [{ type: "chart", chart: "shop 0.1.0", objects: 6 }],
+      sources: [{ type: "chart", chart: "shop 0.1.0", objects: 7 }],
       images: [{ name: SHOP_IMAGE, isLoaded: true }],
     });
 
@@ -275,6 +275,27 @@ describe("a cluster that stays", ready, () => {
     const all = files.map((file) => readFileSync(file, "utf8")).join();
     expect(all).toContain(cli.record().facts?.deployed?.sources[0]?.digest);
     expect(all).not.toMatch(/opensesame|b3BlbnNlc2FtZQ/);
+  });
+
+  test("a check that fails beforehand is a problem of the set-up, and afterwards of the drill", async () => {
+    mkdirSync(join(cli.dir, "tested", "templates"), { recursive: true });
+    cli.file("tested/Chart.yaml", "apiVersion: v2\nname: tested\nversion: 1.0.0\n");
+    const runWith = (script: string, ...flags: string[]) => {
+      const containers = [{ name: "test", image: "busybox:1.35", command: ["sh", "-c", script] }];
+      const metadata = { name: "smoke", annotations: { "helm.sh/hook": "test" } };
+      const pod = {
+        apiVersion: "v1",
+        kind: "Pod",
+        metadata,
+        spec: { restartPolicy: "Never", containers },
+      };
+      cli.file("tested/templates/test.yaml", JSON.stringify(pod, null, 1));
+      return deploy("--deploy", "tested", "--set", "helmTest=true", ...flags);
+    };
+    const before = await runWith("echo no-orders; false");
+    expect([before.code, before.output]).toEqual([3, expect.stringContaining("no-orders")]);
+    const after = await runWith("true", "--set", 'check=test "$FIREDRILL_RUN" = set-up');
+    expect(after.code, after.output).toBe(1);
   });
 
   test("another home can't deploy to it", async () => {

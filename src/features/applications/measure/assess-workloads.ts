@@ -1,5 +1,7 @@
+import { isSpared } from "../../../core/application/roles.ts";
 import type { RunStarted } from "../../../core/records/event.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
+import { type CheckResult, results } from "../../../measure/checkers/checker.ts";
 import { type Draft, WEIGHT } from "../../../measure/findings/draft.ts";
 import { limitText } from "../../../measure/findings/names.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
@@ -22,6 +24,7 @@ export function assessWorkloads(
   const untested = distinctTexts(workloads.flatMap((each) => each.untested ?? []));
   return {
     impactCheckers: {
+      "anything tested": () => checkAnythingTested(workloads, collected),
       application: () =>
         checkWorkloads(workloads).map((result) => ({ ...result, isItemized: true })),
     },
@@ -35,6 +38,22 @@ export function assessWorkloads(
     coversObjective: (objective) => isToldByWorkloads(objective, workloads, collected, evidence),
     recordFields: () => (workloads.length > 0 ? { workloads } : {}),
   };
+}
+
+/** A run of workers alone has no objective, so its pass needs a row with a verdict. */
+function checkAnythingTested(
+  workloads: readonly WorkloadResult<Text>[],
+  collected: Collected,
+): readonly CheckResult[] {
+  const selected = listWatched(collected).filter(({ role }) => !isSpared(role));
+  if (selected.some(({ isWorker }) => isWorker !== true)) return [];
+  const rows = workloads.filter(({ name }) => selected.some(({ traits }) => traits.name === name));
+  return rows.every(({ isAdvisory }) => isAdvisory)
+    ? results(
+        "inconclusive",
+        rows.map(({ because }) => because),
+      )
+    : [];
 }
 
 /** A limit on an application is its worst workload's result, which has a row of its own. */

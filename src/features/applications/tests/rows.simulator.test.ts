@@ -85,3 +85,11 @@ test("a left-out neighbour doesn't excuse a workload that lost its own only pod"
   });
   expect(outcome).toBe("failed");
 });
+
+test("a run in which no selected workload has a verdict doesn't pass", async () => {
+  const { outcome } = await run("worker-loss", {
+    traits: SLOW,
+    set: { workloads: "worker,-cart", node: "w-1" },
+  });
+  expect(outcome).toBe("inconclusive");
+});
