@@ -79,6 +79,8 @@ const shape = z.object({
   status: z.number().optional(),
   /** A steady 4xx before the fault becomes the expected status. */
   anyAnswer: z.boolean().optional(),
+  /** Nothing named this page, so any failure before the fault only rules it out. */
+  isGuessedPage: z.boolean().optional(),
 });
 export type RequestSettings = z.output<typeof shape>;
 

@@ -72,6 +72,12 @@ export async function chooseRequest(
   maxSilences = MAX_TRIES,
 ): Promise<Candidate & { readonly silence?: Answer }> {
   if (next === undefined && first.settings.anyAnswer !== true) return first;
+  if (first.settings.isGuessedPage === true && next !== undefined) {
+    const { code } = await tryOnce(link, first.request, deadlineMs, signal);
+    return code === SAMPLE.ok
+      ? first
+      : chooseRequest(link, next, others, deadlineMs, signal, maxSilences);
+  }
   const isGuess = first.isGuess === true && next !== undefined;
   const answer = await awaitAnswer(
     link,

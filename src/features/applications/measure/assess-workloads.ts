@@ -8,7 +8,7 @@ import type { Collected } from "../../../measure/fold/collect.ts";
 import { joinSentences } from "../../../measure/fold/words.ts";
 import type { ObjectiveJudge, Opinion } from "../../../measure/judges/run-judge.ts";
 import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
-import { distinctTexts } from "../../../text/lists.ts";
+import { abbreviateList, distinctTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { splitAdvice } from "../../../text/sentences.ts";
 import type { CauseId, WorkloadResult } from "../core/records.ts";
@@ -29,7 +29,7 @@ export function assessWorkloads(
         checkWorkloads(workloads).map((result) => ({ ...result, isItemized: true })),
     },
     listDrafts: () => [
-      ...workloads.map((workload) => workloadDraft(workload, collected.run)),
+      ...workloads.map((workload) => workloadDraft(workload, workloads, collected.run)),
       ...untested.map(
         (what): Draft => ({ kind: "caveat", subject: say`Note`, what, verdict: null }),
       ),
@@ -65,7 +65,8 @@ function isToldByWorkloads(
 ): boolean {
   const asking = new Set(listWatched(collected).flatMap(({ probes }) => probes));
   return (
-    verdict !== "inconclusive" &&
+    // Only the objective knows how to settle a doubt, which a failed workload makes needless.
+    (verdict !== "inconclusive" || workloads.some((each) => each.verdict === "missed")) &&
     pickTimelines(evidence, spec.probes).timelines.every(({ series }) =>
       asking.has(series.probe),
     ) &&
@@ -73,9 +74,23 @@ function isToldByWorkloads(
   );
 }
 
+const BLOCKS_STEP: ReadonlySet<CauseId> = new Set([
+  "blocking-budget",
+  "never-ready",
+  "crash-loop",
+  "killed-by-probe",
+]);
 const SECOND_HAND: ReadonlySet<CauseId> = new Set(["other-workload", "route-controller"]);
 
-function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarted): Draft {
+function isUntested({ verdict, limit, isAdvisory }: WorkloadResult<Text>): boolean {
+  return verdict === "inconclusive" && limit === undefined && isAdvisory !== true;
+}
+
+function workloadDraft(
+  workload: WorkloadResult<Text>,
+  all: readonly WorkloadResult<Text>[],
+  { parameters }: RunStarted,
+): Draft {
   const {
     name,
     verdict,
@@ -88,7 +103,8 @@ function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarte
   } = workload;
   const hasOwnCause = likely !== undefined && !SECOND_HAND.has(likely.id);
   const draft: Draft = {
-    kind: "workload",
+    // It explains why the step failed, and so must rank with that.
+    kind: likely !== undefined && BLOCKS_STEP.has(likely.id) ? "step" : "workload",
     event: `workload ${name}`,
     subject: name,
     what: because,
@@ -115,12 +131,19 @@ function workloadDraft(workload: WorkloadResult<Text>, { parameters }: RunStarte
     return { ...draft, cause, advice };
   }
   const chosen = parameters["workloads"];
-  if (draft.verdict !== "inconclusive" || limit !== undefined || typeof chosen !== "string")
-    return draft;
+  if (!isUntested(workload) || typeof chosen !== "string") return draft;
+  const { what } = splitAdvice(because);
+  if (all.every((each) => each.limit === undefined))
+    return {
+      ...draft,
+      what,
+      advice: say`Change what keeps ${name} from being tested, or select other workloads.`,
+    };
+  const names = all.filter(isUntested).map((each) => each.name);
   return {
     ...draft,
-    what: splitAdvice(because).what,
-    advice: say`Test ${name} in a run of its own, and leave it out here to get a verdict on the others.`,
-    remedy: { change: "parameter", name: "workloads", value: `${chosen},-${name}` },
+    what,
+    advice: say`Leave ${abbreviateList(names)} out to get a verdict on the others.`,
+    remedy: { change: "parameter", name: "workloads", value: [chosen, ...names].join(",-") },
   };
 }

@@ -5,6 +5,7 @@ import { opFacts } from "../../../core/operations/index.ts";
 import type { ProbePlaced } from "../../../core/records/customers.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
 import type { WorkloadSettled, WorkloadWatched } from "../core/records.ts";
+import { listTerminations, splitByPod } from "./causes/pod-events.ts";
 import { readPodHistory } from "./pod-history.ts";
 
 export interface WorkloadFacts {
@@ -19,6 +20,8 @@ export interface WorkloadFacts {
   readonly isStranded: boolean;
   /** The drained node ran one of its pods, which the drain may have left in place. */
   readonly isOnDrainedNode: boolean;
+  /** A pod outlasted its grace period, so only chance spared the requests on its kept connections. */
+  readonly wasKilledAtGrace: boolean;
   readonly placed: readonly ProbePlaced[];
   readonly settled: WorkloadSettled | undefined;
 }
@@ -49,6 +52,7 @@ export function listWorkloadFacts(collected: Collected): readonly WorkloadFacts[
         ({ type, nodes = [] }) =>
           type === "eviction" && traits.pods.some(({ node }) => nodes.includes(node)),
       ),
+      wasKilledAtGrace: outlastedGrace(traits, collected),
       placed: collected.placed.filter(({ probe }) => probes.includes(probe)),
       settled: settled.findLast(({ workload }) => workload === traits.name),
     };
@@ -73,6 +77,16 @@ function isHit(
   const history = readPodHistory(collected, traits.name);
   return (
     history.length === 0 || history.some(({ state }) => state === "terminating" || state === "gone")
+  );
+}
+
+const SIGKILL_EXIT_CODE = 137;
+
+function outlastedGrace({ name, gracePeriodS }: WorkloadTraits, collected: Collected): boolean {
+  return splitByPod(readPodHistory(collected, name)).some(
+    (own) =>
+      own.some(({ state, exitCode }) => state === "gone" && exitCode === SIGKILL_EXIT_CODE) &&
+      listTerminations(own).some(({ fromMs, toMs }) => toMs - fromMs >= gracePeriodS * 1000),
   );
 }
 

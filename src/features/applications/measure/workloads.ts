@@ -14,7 +14,7 @@ import { joinSentences } from "../../../measure/fold/words.ts";
 import { listHarms } from "../../../measure/harms/list.ts";
 import type { ObjectiveJudge } from "../../../measure/judges/run-judge.ts";
 import type { Evidence } from "../../../measure/recovery.ts";
-import { sentence } from "../../../text/layout.ts";
+import { reword, sentence } from "../../../text/layout.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import type { WorkloadResult, WorkloadWatched } from "../core/records.ts";
 import { explainFailure } from "./explain-failure.ts";
@@ -182,7 +182,7 @@ function describeResult(result: ObjectiveResult<Text>, seen: Measurements): Row 
     measured: qualify(isCount ? say`${measured} failed{@workload}` : measured, seen),
     limit: limitText(spec.promise),
     strain: limitStrain(result),
-    because: (isCount && describeCount(result, seen)) || because,
+    because: (isCount && describeCount(result, seen)) || nameSubjects(because, seen),
     ...(verdict === "met" && findGap(seen) !== null && { isPartial: true }),
   };
 }
@@ -203,17 +203,28 @@ function describeCount(
   return say`${measured} to ${subject} failed after ${fault} (${say`limit ${limitText(spec.promise)}`}).`;
 }
 
+function nameSubjects(text: Text, { placed, watched }: Measurements): Text {
+  if (watched.role === undefined) return text;
+  return reword(text, (words) =>
+    placed.reduce((named, { probe }) => named.replaceAll(`${declaredProbe(probe)}@`, ""), words),
+  );
+}
+
 function qualify(figure: Text, seen: Measurements): Text {
   const gap = findGap(seen);
   return gap === null ? figure : say`${figure} (${gap})`;
 }
 
 /** The part of a full pass that the run has no evidence for. */
-function findGap({ placed, watched, settled }: Measurements): Text | null {
+function findGap({ placed, watched, settled, wasKilledAtGrace }: Measurements): Text | null {
   // A connection succeeds even while the application answers with errors.
   if (placed.every(({ request }) => request.startsWith("TCP "))) return say`connections only`;
+  // A store without its quorum still says 404. Such a request's label ends with that answer.
+  if (placed.every(({ request }) => /^TCP | \(\w+\)$/.test(request)))
+    return say`no page succeeded; name one in "paths"`;
   const [untested] = watched.untested ?? [];
   if (untested !== undefined) return say`without ${untested.subject}{@untested}`;
+  if (wasKilledAtGrace) return say`killed after its grace period, which can cut requests`;
   const isUnchecked = watched.role !== undefined && (settled?.status ?? "unknown") === "unknown";
   return isUnchecked ? say`replicas not checked` : null;
 }

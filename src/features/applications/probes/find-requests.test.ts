@@ -440,3 +440,33 @@ test("beside a selected worker, onlookers are asked and left-out workloads are n
   expect(row("worker")).toMatchObject({ role: "target", isWorker: true });
   expect(row("edge")).toMatchObject({ role: "left-out", probes: [] });
 });
+
+test("a server whose probes name no page is asked for the usual health pages before its 404", async () => {
+  const { asked } = await find([...pods("store"), service("store", "client:2379")]);
+  expect(listUrls(asked["shop/store"]).map((url) => new URL(url).pathname)).toEqual([
+    "/",
+    "/health",
+    "/healthz",
+    "/",
+    "",
+  ]);
+});
+
+test.each([
+  [{}, true],
+  [{ "topology.kubernetes.io/zone": "a" }, false],
+])(
+  "PreferSameNode is asked from a node without its pods, labelled %o: %s",
+  async (zone, isAsked) => {
+    const { asked } = await find(
+      [
+        ...WEB,
+        ...pods("near"),
+        service("near", "http:80", { trafficDistribution: "PreferSameNode" }),
+        ["nodes", { metadata: { name: "cp", labels: { role: "cp", ...zone } } }],
+      ],
+      { preferNodes: "role=cp" },
+    );
+    expect("shop/near" in asked).toBe(isAsked);
+  },
+);

@@ -22,6 +22,7 @@ import { say } from "../../../text/say.ts";
 import { readBackends } from "./backends.ts";
 import { type Choice, listChoices } from "./choices.ts";
 import { readRules } from "./routes/read-rules.ts";
+import { withoutNodePreference } from "./without-node-preference.ts";
 
 const KINDS: readonly Choice["kind"][] = ["main", "route", "extra"];
 
@@ -40,7 +41,8 @@ export async function findRequests(
     kube.list<Autoscaler>("horizontalpodautoscalers", {}, signal),
     refuseUnknownPaths(kube, params, signal),
   ]);
-  const backends = (await readBackends(kube, workloads, signal)).filter((backend) =>
+  const found = await readBackends(kube, workloads, signal);
+  const backends = (await withoutNodePreference(kube, found, params, signal)).filter((backend) =>
     backend.workloads.some((name) => roleOf(name) !== "left-out"),
   );
   const isOnlooker = ({ backend }: Choice): boolean =>

@@ -16,6 +16,8 @@ import { type Message, say } from "../../../text/say.ts";
 import type { Backend } from "./backends.ts";
 import { findGrpcService, findProtocol } from "./protocols.ts";
 
+/** For a server whose probes name no page. They say more than its 404. */
+const USUAL_HEALTH_PAGES = ["/health", "/healthz"];
 const SPOKEN = ["http", "grpc", "postgres", "redis"] as const;
 
 /** The first port of each protocol. Without one for HTTP, the very first may be the main one. */
@@ -120,6 +122,14 @@ function listHttpRequests(
   return [
     ...pages.map(spareReadiness),
     ...(readiness?.url.startsWith("http") === true ? [spareReadiness(readiness)] : []),
-    ...pages.slice(0, 1).map((frontPage) => ({ ...frontPage, anyAnswer: true })),
+    ...pages.slice(0, 1).flatMap((frontPage): readonly RequestSettings[] => [
+      ...USUAL_HEALTH_PAGES.map((path) => ({
+        ...frontPage,
+        url: new URL(path, frontPage.url).href,
+        connection: "new" as const,
+        isGuessedPage: true,
+      })),
+      { ...frontPage, anyAnswer: true },
+    ]),
   ];
 }

@@ -1,9 +1,10 @@
 // Every workload has a row, whose sign says how much of it was tested.
 import { expect, test } from "vitest";
 import { drill } from "../../../../test/simulator/drill.ts";
-import { addCart, addWorker } from "../../../../test/simulator/model/objects.ts";
+import { addCart, addWorker, forbidDisruptions } from "../../../../test/simulator/model/objects.ts";
 import type { World } from "../../../../test/simulator/model/world.ts";
 import type { Scenario } from "../../../../test/simulator/simulate.ts";
+import type { RunEvent } from "../../../core/records/event.ts";
 import { foldRun } from "../../../measure/fold/fold.ts";
 import { printRecord } from "../../../measure/fold/print-record.ts";
 import { documentText } from "../../../report/document/text.ts";
@@ -19,9 +20,9 @@ function prepare(world: World) {
 }
 
 /** `cells` are those of the suite's table, by workload. */
-async function run(name: string, scenario: Scenario) {
+async function run(name: string, scenario: Scenario, edit = (event: RunEvent) => event) {
   const { events, outcome, summary } = await drill(`application/${name}`, { prepare, ...scenario });
-  const record = printRecord(foldRun(events, { head: "", problem: null }));
+  const record = printRecord(foldRun(events.map(edit), { head: "", problem: null }));
   const { sections } = suiteDocument(toSuite([record]), ENGLISH);
   const text = documentText(
     { opening: [], sections: sections.filter(({ isAlwaysShown }) => isAlwaysShown) },
@@ -32,7 +33,12 @@ async function run(name: string, scenario: Scenario) {
     (mark) => `(${text.split(`- ${mark} `)[1]?.split("\n")[0]})`,
   );
   const rows = [...spelledOut.matchAll(/^ +demo\/(\w+) +(.*)$/gm)];
-  return { outcome, summary, cells: Object.fromEntries(rows.map((row) => row.slice(1))) };
+  return {
+    outcome,
+    summary,
+    lead: record.findings?.[0],
+    cells: Object.fromEntries(rows.map((row) => row.slice(1))),
+  };
 }
 
 test("only real requests within a limit earn a tick", async () => {
@@ -92,4 +98,36 @@ test("a run in which no selected workload has a verdict doesn't pass", async () 
     set: { workloads: "worker,-cart", node: "w-1" },
   });
   expect(outcome).toBe("inconclusive");
+});
+
+test.each(["TCP web:80", "GET http://web/ (404)"])("%s earns no tick", async (request) => {
+  const { cells } = await run("rolling-restart", { set: { workloads: "web" } }, (event) =>
+    event.type === "probe.placed" ? { ...event, data: { ...event.data, request } } : event,
+  );
+  expect(cells.web).toMatch(/^○ 0 requests failed/);
+});
+
+test.each([
+  [137, "○"],
+  [0, "✓"],
+])("a pod that ends with %i after its whole grace period gets %s", async (exitCode, sign) => {
+  const pod = { workload: "demo/web", pod: "late", node: "w-1", restarts: 0 };
+  const late = [
+    { ...pod, state: "ready", atMs: 1 },
+    { ...pod, state: "terminating", atMs: 2000 },
+    { ...pod, state: "gone", atMs: 32_500, exitCode },
+  ] as const;
+  const { cells } = await run("rolling-restart", { set: { workloads: "web" } }, (event) =>
+    event.type === "pods.changed"
+      ? { ...event, data: { changes: [...event.data.changes, ...late] } }
+      : event,
+  );
+  expect(cells.web[0]).toBe(sign);
+});
+
+test("a blocked drain leads with the budget that blocked it", async () => {
+  const { lead } = await run("worker-drain", {
+    prepare: (world) => forbidDisruptions(world.cluster()),
+  });
+  expect(lead?.next?.text).toContain("maxUnavailable: 1");
 });

@@ -1,0 +1,30 @@
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { Node } from "../../../core/kube/objects.ts";
+import type { ServiceParams } from "../../../probes/kinds/service.ts";
+import type { Backend } from "./backends.ts";
+
+/** PreferSameNode pins the probe only if its node runs a pod. Otherwise it reaches them all. */
+export async function withoutNodePreference(
+  kube: Pick<KubeClient, "list">,
+  backends: readonly Backend[],
+  { preferNodes }: ServiceParams,
+  signal: AbortSignal,
+): Promise<readonly Backend[]> {
+  const prefersOwnNode = ({ service }: Backend): boolean =>
+    service.spec?.trafficDistribution === "PreferSameNode";
+  if (preferNodes === undefined || !backends.some(prefersOwnNode)) return backends;
+  const { items } = await kube.list<Node>("nodes", { labelSelector: preferNodes }, signal);
+  const probing = new Set(items.map(({ metadata }) => metadata.name));
+  // Without a pod on the client's node, the Service prefers the client's zone.
+  const hasZone = items.some(
+    ({ metadata }) => metadata.labels?.["topology.kubernetes.io/zone"] !== undefined,
+  );
+  if (probing.size === 0 || hasZone) return backends;
+  return backends.map((backend) => {
+    const { service, pods } = backend;
+    if (!prefersOwnNode(backend) || pods.some(({ spec }) => probing.has(spec?.nodeName ?? "")))
+      return backend;
+    const { trafficDistribution: _preference, ...spec } = service.spec ?? {};
+    return { ...backend, service: { ...service, spec } };
+  });
+}
