@@ -7,4 +7,6 @@ export interface Disruption {
   readonly nodes?: readonly string[];
   /** Workloads or pods that the operation could not replace, through their own fault. */
   readonly stuck?: readonly string[];
+  /** Workloads whose new pod no node took, which a larger cluster might have. */
+  readonly unplaced?: readonly string[];
 }

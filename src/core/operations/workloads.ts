@@ -96,6 +96,9 @@ export const workloadOperations = [
           .filter((each) => each.part !== "worker" || !untested.has(restartedName(each)))
           .map(restartedName),
         stuck: unfinished.filter(isStuck).map(({ workload }) => workload),
+        unplaced: unfinished
+          .filter(({ reason }) => reason === "unschedulable")
+          .map(({ workload }) => workload),
       };
     },
   }),

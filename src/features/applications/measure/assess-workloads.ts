@@ -12,7 +12,7 @@ import { abbreviateList, distinctTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { splitAdvice } from "../../../text/sentences.ts";
 import type { CauseId, WorkloadResult } from "../core/records.ts";
-import { listWatched } from "./workload-facts.ts";
+import { listWatched, listWorkloadFacts } from "./workload-facts.ts";
 import { checkWorkloads, describeNoCause, judgeWorkloads } from "./workloads.ts";
 
 export function assessWorkloads(
@@ -29,6 +29,7 @@ export function assessWorkloads(
         checkWorkloads(workloads).map((result) => ({ ...result, isItemized: true })),
     },
     listDrafts: () => [
+      ...listUnplacedDrafts(collected),
       ...workloads.map((workload) => workloadDraft(workload, workloads, collected.run)),
       ...untested.map(
         (what): Draft => ({ kind: "caveat", subject: say`Note`, what, verdict: null }),
@@ -72,6 +73,28 @@ function isToldByWorkloads(
     ) &&
     workloads.some((each) => each.verdict === verdict && each.limit === limitText(spec.promise))
   );
+}
+
+/** They explain why the step had no effect, so they outweigh that doubt. */
+function listUnplacedDrafts(collected: Collected): readonly Draft[] {
+  return listWorkloadFacts(collected)
+    .filter(({ watched, hit }) => hit?.unplaced?.includes(watched.traits.name) === true)
+    .map(
+      ({
+        watched: {
+          traits: { name },
+        },
+      }) => ({
+        kind: "doubt",
+        event: `workload ${name}`,
+        subject: name,
+        what: say`The rollout of ${name} is stuck, because no node took its new pod.`,
+        figure: say`rollout stuck`,
+        verdict: "inconclusive",
+        weight: WEIGHT.result,
+        advice: say`If production has no spare node either, its rollouts hang too: set maxUnavailable: 1 and maxSurge: 0. Otherwise add a worker with --config.`,
+      }),
+    );
 }
 
 const BLOCKS_STEP: ReadonlySet<CauseId> = new Set([

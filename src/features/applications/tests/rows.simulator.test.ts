@@ -131,3 +131,13 @@ test("a blocked drain leads with the budget that blocked it", async () => {
   });
   expect(lead?.next?.text).toContain("maxUnavailable: 1");
 });
+
+test("a rollout without room leads with that", async () => {
+  const evidence = { unfinished: [{ workload: "demo/web", reason: "unschedulable", message: "" }] };
+  const { lead } = await run("rolling-restart", { set: { workloads: "web" } }, (event) => {
+    if (event.type === "effect.checked")
+      return { ...event, data: { ...event.data, proved: false } };
+    return event.type === "act" ? { ...event, data: { ...event.data, evidence } } : event;
+  });
+  expect(lead).toMatchObject({ subject: "demo/web", figure: "rollout stuck" });
+});

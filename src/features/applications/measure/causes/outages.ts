@@ -123,7 +123,7 @@ function findOneNode({ traits, type }: Failure): Cause | null {
       patch: "",
     };
   const text = isHeld
-    ? say`Likely cause: ${placement} keeps all replicas of ${name} on one node, ${node}. Remove it, and spread them over the nodes.`
+    ? say`Likely cause: ${placement} keeps all replicas of ${name} on one node, ${node}. Remove ${placement}, and spread the replicas over the nodes.`
     : say`Likely cause: all replicas of ${name} ran on one node, ${node}. Spread each version over the nodes.`;
   return { id, text, patch: spreadPatch(traits) };
 }
