@@ -88,6 +88,16 @@ const CLAIMS: readonly Claim[] = [
       "Clients that reuse source ports: both take theirs in turn. Meshes, network policies and kept connections.",
   },
   {
+    results: { "": "applications" },
+    title: "The application suite agrees with a client, on public applications",
+    how:
+      "Each runs from its maintainers' chart or manifests, beside a client that enters as users do. A row is one workload in one drill, and its judgement is model-labelled. " +
+      "The blind ones played no part in the development, and these are their first results: the suite on a form made healthy, and one drill on a sick twin. The goal is no false ✓.",
+    notCovered:
+      "The images were rebuilt from packages, and are not in the checkout, so no script repeats this. The voting app's worker was rewritten in Python. " +
+      "redis-ha stayed down after the drain, and we stopped that run. Ingress controllers other than Traefik, operators, and volumes that are bound to a node.",
+  },
+  {
     results: { "": "predict" },
     title: "Predictions agree with what Kubernetes then does",
     how:
