@@ -15,7 +15,7 @@ import { retryRead } from "../../../core/patient-read.ts";
 import type { Playbook } from "../../../core/playbook.ts";
 import { ownerKind } from "../../../core/records/reach.ts";
 import { compareText } from "../../../util/compare.ts";
-import { isBareMajority } from "./majority.ts";
+import { breaksQuorum } from "./breaks-quorum.ts";
 
 export interface NodeGroup {
   /** Undefined if none of its workloads runs on a worker. */
@@ -140,7 +140,7 @@ function describeLoad(
     ({ controller, pods }) =>
       workers === 2 &&
       controller?.kind === "statefulsets" &&
-      isBareMajority(pods.filter(isHere).length, pods.length),
+      breaksQuorum(pods.filter(isHere).length, pods.length),
   );
   return {
     node,

@@ -354,7 +354,7 @@ test("the patches of a suite merge into one for each object", () => {
   );
 });
 
-test("a store that fails after losing two of three pods is told about its quorum", () => {
+test("a store that fails after losing its majority is told about its quorum", () => {
   const traits = { kind: "StatefulSet", replicas: 3, pods: onNodes("a", "a", "b") };
   const afterLosing = (node: string) =>
     listIds(
@@ -362,4 +362,13 @@ test("a store that fails after losing two of three pods is told about its quorum
       { hit: { type: "node", nodes: [node] } },
     );
   expect(["a", "b"].map(afterLosing)).toEqual(["majority-lost", ""]);
+  const pair: Story = {
+    traits: { kind: "StatefulSet" },
+    changes: [],
+    errors: [status503, 2, 50],
+    diagnosis: { killedBy: "liveness" },
+  };
+  expect(listIds(pair, { hit: { type: "node", nodes: ["a"] } })).toBe(
+    "majority-lost,killed-by-probe",
+  );
 });

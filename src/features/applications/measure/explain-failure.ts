@@ -11,7 +11,7 @@ import type { Course, Failure } from "./causes/failure.ts";
 import { explainHandover } from "./causes/handover.ts";
 import { listObservations } from "./causes/observations.ts";
 import { explainByOthers, explainRoutes } from "./causes/other-workloads.ts";
-import { explainOutage } from "./causes/outages.ts";
+import { explainLostQuorum, explainOutage } from "./causes/outages.ts";
 import { isStruck, listArrivals, listTerminations } from "./causes/pod-events.ts";
 import { listSpansWithoutReadyPod, type PodPhase, readPodHistory } from "./pod-history.ts";
 
@@ -38,6 +38,8 @@ export function explainFailure(
   const routes = explainRoutes(isHurt ? failure : { ...failure, requests: [] });
   const own = { ...failure, requests: routes.rest };
   const causes = [
+    // A store without its quorum fails its probes too, so this comes first.
+    ...explainLostQuorum(own),
     ...explainCrashes(own),
     ...explainOutage(own),
     ...explainHandover(own),

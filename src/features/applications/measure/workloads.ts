@@ -206,7 +206,11 @@ function describeCount(
 function nameSubjects(text: Text, { placed, watched }: Measurements): Text {
   if (watched.role === undefined) return text;
   return reword(text, (words) =>
-    placed.reduce((named, { probe }) => named.replaceAll(`${declaredProbe(probe)}@`, ""), words),
+    placed.reduce(
+      (named, { probe, subject }) =>
+        named.replaceAll(`"${probe}"`, `"${subject}"`).replaceAll(`“${probe}”`, `“${subject}”`),
+      words,
+    ),
   );
 }
 

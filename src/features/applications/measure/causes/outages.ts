@@ -3,7 +3,7 @@
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import { overlapMs } from "../../../../measure/spans.ts";
 import { say } from "../../../../text/say.ts";
-import { isBareMajority } from "../../core/majority.ts";
+import { breaksQuorum } from "../../core/breaks-quorum.ts";
 import { isUnanswered } from "./failed-requests.ts";
 import type { Cause, Failure } from "./failure.ts";
 import {
@@ -23,7 +23,7 @@ export function explainOutage(failure: Failure): readonly Cause[] {
     ? [findOneReplica, findStoppingRollout, findOneNode, findNoBudget]
     : [];
   if (finders.length === 0 && failure.isStuck && blocking === null) finders.push(findOneNode);
-  const causes = [blocking, findLostMajority(failure), ...finders.map((find) => find(failure))];
+  const causes = [blocking, ...finders.map((find) => find(failure))];
   // The rule that holds its pods on one node is also why no other takes them.
   if (!causes.some((cause) => cause?.id === "one-node")) causes.push(findUnschedulable(failure));
   return causes.filter((cause) => cause !== null);
@@ -128,17 +128,14 @@ function findOneNode({ traits, type }: Failure): Cause | null {
   return { id, text, patch: spreadPatch(traits) };
 }
 
-/** Its remaining pod may well stay ready, and still refuse to serve. */
-function findLostMajority({ traits, requests, lostNodes }: Failure): Cause | null {
+/** Its remaining pods may well stay ready, and still refuse to serve. */
+export function explainLostQuorum({ traits, requests, lostNodes }: Failure): readonly Cause[] {
   const { name, kind, pods } = traits;
   const lost = pods.filter(({ node }) => lostNodes.includes(node)).length;
-  if (kind !== "StatefulSet" || requests.length === 0 || !isBareMajority(lost, pods.length))
-    return null;
-  return {
-    id: "majority-lost",
-    text: say`Likely cause: the lost node ran ${lost} of the ${pods.length} pods of ${name}. If it needs a quorum, drill it with three workers (--config), and spread its pods over them.`,
-    patch: "",
-  };
+  if (kind !== "StatefulSet" || requests.length === 0 || !breaksQuorum(lost, pods.length))
+    return [];
+  const text = say`Likely cause: the lost node ran ${lost} of the ${pods.length} pods of ${name}, so no majority was left. If it needs a quorum, its members must span three nodes; --config can add a worker.`;
+  return [{ id: "majority-lost", text, patch: "" }];
 }
 
 function findNoBudget({ traits, type }: Failure): Cause | null {

@@ -1,0 +1,4 @@
+/** Whether losing `lost` pods leaves some, but no majority. */
+export function breaksQuorum(lost: number, all: number): boolean {
+  return lost >= all / 2 && lost < all;
+}
