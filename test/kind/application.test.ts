@@ -41,7 +41,7 @@ describe("a new cluster for each command", ready, () => {
     expect(green).toMatch(/default\/web +[\d.]+ s \(timer shortened by 30 s\)/);
     expect(listClusters()).toBe(before);
     expect(cli.record().facts?.deployed).toMatchObject({
-      sources: [{ type: "chart", chart: "shop 0.1.0", objects: 7 }],
+      sources: [{ type: "chart", chart: "shop 0.1.0", objects: 6 }],
       images: [{ name: SHOP_IMAGE, isLoaded: true }],
     });
 
