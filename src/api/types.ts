@@ -170,7 +170,7 @@ export interface WorkloadResult {
     readonly text: string;
     readonly patch: string;
   }[];
-  /** What the run saw of a miss. `output` holds events or log lines, with secrets masked. */
+  /** The evidence of a miss. `output` holds events or log lines, with secrets masked. */
   readonly evidence?: readonly { readonly text: string; readonly output?: readonly string[] }[];
 }
 
@@ -183,7 +183,7 @@ export interface Comparison {
   /** "too-few-runs" and "not-compared" leave `ok` true, though nothing was shown. */
   readonly verdict: ComparisonVerdict;
   readonly summary: string;
-  /** What kept objectives from being compared, with the cure. */
+  /** Reasons that objectives could not be compared, each with its cure. */
   readonly warnings: readonly string[];
   readonly objectives: readonly {
     readonly drill: string;

@@ -1,4 +1,6 @@
 // A workload's part in a drill. What is broken and what is asked are separate choices.
+
+import type { ProbeSpec } from "../probe.ts";
 import { parseSelection } from "./selection.ts";
 
 /**
@@ -24,4 +26,9 @@ export function findRole({ workloads, bystanders = "" }: RoleChoice, workload: s
 
 export function isSpared(role: Role | undefined): boolean {
   return role === "onlooker" || role === "left-out";
+}
+
+/** Such a probe gives every deployed workload a role. */
+export function watchesWholeApplication({ params }: Pick<ProbeSpec, "params">): boolean {
+  return params["others"] === true;
 }

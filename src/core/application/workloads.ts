@@ -148,7 +148,7 @@ function groupWorkloads({ services, pods, controllers }: ClusterObjects): readon
     .toSorted((a, b) => compareText(a.name, b.name));
 }
 
-/** Which of these workloads the pod belongs to, whatever its state. */
+/** The workload that the pod belongs to, whatever its state. */
 export function findWorkloadName(pod: Pod, names: ReadonlySet<string>): string | undefined {
   if (ownerKind(pod) === "Job") return undefined;
   const name = podOwnerName(pod);

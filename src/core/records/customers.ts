@@ -54,6 +54,8 @@ export interface ProbePlaced {
    * "GET http://web.shop.svc:80/healthz" or "TCP web.shop.svc:80"; without credentials or query.
    */
   readonly request: string;
+  /** An error such as 404 counts as its answer, because no page succeeded. */
+  readonly expectsRefusal?: boolean;
   readonly connection: "new" | "kept" | "mixed";
   /** Samples are ignored from the first fault that hits this node. */
   readonly node: string;

@@ -127,30 +127,35 @@ const PROTOCOL_NAMES: Readonly<Record<string, string>> = {
   "grpcs:": "gRPC",
 };
 
+interface TriedRequest {
+  readonly url: string;
+  readonly method?: string | undefined;
+  readonly status?: number | null | undefined;
+  readonly anyAnswer?: boolean | undefined;
+}
+
 /**
  * "GET http://web/healthz", "GET http://api/ (404)" if that status was taken as an answer,
  * "gRPC cart:7070", "Redis cache:6379" or "TCP web:80". Credentials and the query may hold secrets,
  * and are left out.
  */
-export function describeRequest({
-  url,
-  method = "GET",
-  status,
-  anyAnswer,
-}: {
-  readonly url: string;
-  readonly method?: string | undefined;
-  readonly status?: number | null | undefined;
-  readonly anyAnswer?: boolean | undefined;
-}): string {
-  const { protocol, host, pathname } = new URL(url);
+export function describeRequest(request: TriedRequest): string {
+  const { protocol, host, pathname } = new URL(request.url);
   const name = PROTOCOL_NAMES[protocol];
-  if (name === undefined) {
-    const page = `${method} ${protocol}//${host}${pathname}`;
-    return anyAnswer === true && (status ?? 0) >= 400 ? `${page} (${status})` : page;
-  }
-  if (name !== "gRPC") return `${name} ${host}`;
-  const check = `${name} ${host}${pathname.replace(/\/$/, "")}`;
-  const refusal = GRPC_REFUSALS[String(status)];
-  return refusal === undefined ? check : `${check} (${refusal})`;
+  if (name !== undefined && name !== "gRPC") return `${name} ${host}`;
+  const sent =
+    name === undefined
+      ? `${request.method ?? "GET"} ${protocol}//${host}${pathname}`
+      : `${name} ${host}${pathname.replace(/\/$/, "")}`;
+  const refusal = findExpectedRefusal(request);
+  return refusal === undefined ? sent : `${sent} (${refusal})`;
+}
+
+/** The error that counts as this request's answer, such as "404". */
+export function findExpectedRefusal({ url, status, anyAnswer }: TriedRequest): string | undefined {
+  const name = PROTOCOL_NAMES[new URL(url).protocol];
+  if (name === "gRPC") return GRPC_REFUSALS[String(status)];
+  return name === undefined && anyAnswer === true && (status ?? 0) >= 400
+    ? String(status)
+    : undefined;
 }

@@ -1,5 +1,6 @@
 // Chooses the request that a destination gets, by trying its candidates from the probing pod.
 
+import { watchesWholeApplication } from "../../core/application/roles.ts";
 import { type ProbeSpec, SAMPLE } from "../../core/probe.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { Answer, Request } from "../request/attempt.ts";
@@ -77,7 +78,7 @@ export async function tryDestination(
 ): Promise<readonly (Chosen | Failing)[]> {
   const { destination, first } = candidates;
   using link = trying.openLink();
-  const patience = trying.probe.params["others"] === true ? MAX_APPLICATION_SILENCES : undefined;
+  const patience = watchesWholeApplication(trying.probe) ? MAX_APPLICATION_SILENCES : undefined;
   const attempt = (each: Candidates, maxSilences = patience): Promise<Tried> =>
     tryCandidates(link, { ...each, destination }, { ...trying, maxSilences }, signal);
   if (candidates.usual === undefined) return [await attempt(candidates)];

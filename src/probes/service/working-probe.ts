@@ -1,7 +1,7 @@
 // Names the probe that sends one destination's requests, and describes it for the journal.
 import type { ProbeSpec } from "../../core/probe.ts";
 import type { ProbePlaced } from "../../core/records/customers.ts";
-import { describeRequest, type RequestSettings } from "../request/fields.ts";
+import { describeRequest, findExpectedRefusal, type RequestSettings } from "../request/fields.ts";
 import type { Destination } from "./requests.ts";
 
 export interface WorkingProbe {
@@ -45,6 +45,7 @@ export function describeWorkingProbe(
       probe: id,
       subject,
       request: describeRequest(settings),
+      ...(findExpectedRefusal(settings) !== undefined && { expectsRefusal: true }),
       connection: /^(http|grpc)/i.test(settings.url) ? (settings.connection ?? "new") : "new",
       node,
       ...(workloads && { workloads }),

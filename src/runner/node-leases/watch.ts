@@ -1,6 +1,7 @@
 // Watches the leases of nodes and leaders through a run. Kubernetes takes most of a minute to notice
 // a silent node, so a shorter fault would otherwise hide it.
 
+import { watchesWholeApplication } from "../../core/application/roles.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -150,11 +151,7 @@ export function watchNodeLeases(
 
 /** The nodes of such a cluster are not the team's, and waiting for their leases takes seconds. */
 function testsOnlyApplication({ probes }: Playbook, { environment }: Target): boolean {
-  return (
-    environment === "disposable" &&
-    probes.length > 0 &&
-    probes.every(({ params }) => params["others"] === true)
-  );
+  return environment === "disposable" && probes.length > 0 && probes.every(watchesWholeApplication);
 }
 
 /** Returns whether it is known of every node if it renews its lease. */

@@ -2,7 +2,12 @@
 // groups that share a worker.
 
 import { isForClients } from "../../../core/application/client-services.ts";
-import { findRole, isSpared, type RoleChoice } from "../../../core/application/roles.ts";
+import {
+  findRole,
+  isSpared,
+  type RoleChoice,
+  watchesWholeApplication,
+} from "../../../core/application/roles.ts";
 import {
   type AppWorkload,
   listDeployedWorkloads,
@@ -44,7 +49,7 @@ export async function readNodeGroups(
   const workloads = lookups.find(({ find }) => find === "application.workloads")?.value ?? "all";
   const bystanders = lookups.find(({ find }) => find === "application.bystanders")?.value ?? "";
   const roles: RoleChoice = { workloads, bystanders };
-  const includeWorkers = probes.some(({ params }) => params["others"] === true);
+  const includeWorkers = probes.some(watchesWholeApplication);
   const labelSelector = "!node-role.kubernetes.io/control-plane";
   const [targets, named, deployed, nodes] = await retryRead(
     () =>

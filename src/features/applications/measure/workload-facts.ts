@@ -4,6 +4,7 @@ import type { WorkloadTraits } from "../../../core/application/workload-traits.t
 import { opFacts } from "../../../core/operations/index.ts";
 import type { ProbePlaced } from "../../../core/records/customers.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
+import { breaksQuorum } from "../core/breaks-quorum.ts";
 import type { WorkloadSettled, WorkloadWatched } from "../core/records.ts";
 import { listTerminations, splitByPod } from "./causes/pod-events.ts";
 import { readPodHistory } from "./pod-history.ts";
@@ -18,6 +19,8 @@ export interface WorkloadFacts {
   readonly isStuck: boolean;
   /** All its pods were on a lost node. */
   readonly isStranded: boolean;
+  /** It is a StatefulSet, and a lost node left it some pods, but no majority. */
+  readonly hasLostMajority: boolean;
   /** The drained node ran one of its pods, which the drain may have left in place. */
   readonly isOnDrainedNode: boolean;
   /** A pod outlasted its grace period, so only chance spared the requests on its kept connections. */
@@ -41,13 +44,17 @@ export function listWorkloadFacts(collected: Collected): readonly WorkloadFacts[
   return listWatched(collected).map((watched) => {
     const { traits, probes } = watched;
     const hit = disruptions.find((disruption) => isHit(watched, disruption, collected));
+    const lost = traits.pods.filter(
+      ({ node }) => hit?.type === "node" && hit.nodes?.includes(node),
+    );
     return {
       watched,
       hit,
       isConcerned: hit !== undefined || disruptions.length === 0,
       isStuck: hit !== undefined && holdsUp(traits, hit),
-      isStranded:
-        hit?.type === "node" && traits.pods.every(({ node }) => hit.nodes?.includes(node)),
+      isStranded: hit?.type === "node" && lost.length === traits.pods.length,
+      hasLostMajority:
+        traits.kind === "StatefulSet" && breaksQuorum(lost.length, traits.pods.length),
       isOnDrainedNode: disruptions.some(
         ({ type, nodes = [] }) =>
           type === "eviction" && traits.pods.some(({ node }) => nodes.includes(node)),

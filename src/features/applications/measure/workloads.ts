@@ -220,14 +220,18 @@ function qualify(figure: Text, seen: Measurements): Text {
 }
 
 /** The part of a full pass that the run has no evidence for. */
-function findGap({ placed, watched, settled, wasKilledAtGrace }: Measurements): Text | null {
+function findGap(seen: Measurements): Text | null {
+  const { placed, watched, settled, wasKilledAtGrace, hasLostMajority } = seen;
   // A connection succeeds even while the application answers with errors.
-  if (placed.every(({ request }) => request.startsWith("TCP "))) return say`connections only`;
-  // A store without its quorum still says 404. Such a request's label ends with that answer.
-  if (placed.every(({ request }) => /^TCP | \(\w+\)$/.test(request)))
+  const asked = placed.filter(({ request }) => !request.startsWith("TCP "));
+  if (asked.length === 0) return say`connections only`;
+  // A store without its quorum still says 404.
+  if (asked.every(({ expectsRefusal }) => expectsRefusal))
     return say`no page succeeded; name one in "paths"`;
   const [untested] = watched.untested ?? [];
   if (untested !== undefined) return say`without ${untested.subject}{@untested}`;
+  if (hasLostMajority && watched.role !== undefined && seen.worst?.verdict === "met")
+    return say`half or more of its pods were lost, and writes that need a quorum were not tested`;
   if (wasKilledAtGrace) return say`killed after its grace period, which can cut requests`;
   const isUnchecked = watched.role !== undefined && (settled?.status ?? "unknown") === "unknown";
   return isUnchecked ? say`replicas not checked` : null;

@@ -100,12 +100,15 @@ test("a run in which no selected workload has a verdict doesn't pass", async () 
   expect(outcome).toBe("inconclusive");
 });
 
-test.each(["TCP web:80", "GET http://web/ (404)"])("%s earns no tick", async (request) => {
-  const { cells } = await run("rolling-restart", { set: { workloads: "web" } }, (event) =>
-    event.type === "probe.placed" ? { ...event, data: { ...event.data, request } } : event,
-  );
-  expect(cells.web).toMatch(/^○ 0 requests failed/);
-});
+test.each([{ request: "TCP web:80" }, { expectsRefusal: true }])(
+  "%o earns no tick",
+  async (placed) => {
+    const { cells } = await run("rolling-restart", { set: { workloads: "web" } }, (event) =>
+      event.type === "probe.placed" ? { ...event, data: { ...event.data, ...placed } } : event,
+    );
+    expect(cells.web).toMatch(/^○ 0 requests failed/);
+  },
+);
 
 test.each([
   [137, "○"],
@@ -140,4 +143,17 @@ test("a rollout without room leads with that", async () => {
     return event.type === "act" ? { ...event, data: { ...event.data, evidence } } : event;
   });
   expect(lead).toMatchObject({ subject: "demo/web", figure: "rollout stuck" });
+});
+
+test.each([
+  ["StatefulSet", /^○ .*quorum/],
+  ["Deployment", /^✓/],
+])("a %s that answers with half of its pods gets %s", async (kind, cell) => {
+  const pods = ["w-1", "w-2"].map((node) => ({ name: `web-${node}`, node }));
+  const { cells } = await run("worker-loss", { set: { workloads: "web", node: "w-1" } }, (event) =>
+    event.type === "workload.watched"
+      ? { ...event, data: { ...event.data, traits: { ...event.data.traits, kind, pods } } }
+      : event,
+  );
+  expect(cells.web).toMatch(cell);
 });

@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { aroundEach, describe, expect, test } from "vitest";
 import {
   budget,
   cluster,
@@ -16,9 +16,13 @@ import {
 } from "../../../../test/support/drain.ts";
 import type { FakeKube } from "../../../../test/support/fake-kube.ts";
 import { reports } from "../../../../test/support/message-values.ts";
+import { inVirtualTime } from "../../../../test/support/virtual-clock.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { drainNodes } from "./drain.ts";
+
+// On a busy machine, real timeouts this short would end a drain before its first eviction.
+aroundEach((runTest) => inVirtualTime(runTest));
 
 describe("pod selection", () => {
   const daemon = pod("agent", { meta: { ownerReferences: owner("DaemonSet", "agent") } });

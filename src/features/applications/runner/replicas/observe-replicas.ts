@@ -1,3 +1,4 @@
+import { watchesWholeApplication } from "../../../../core/application/roles.ts";
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import { opFacts } from "../../../../core/operations/index.ts";
 import type { StepIntent } from "../../../../core/records/event.ts";
@@ -11,9 +12,7 @@ const FIRST_LIST_WITHIN_MS = 30_000;
 
 /** Journals `pods.changed` and `workload.settled` for the workloads of a probe with `others`. */
 export const observeReplicas: ObserveRun = ({ playbook, target: { kube } }) => {
-  const isWanted = playbook.probes.some(
-    ({ type, params }) => type === "service" && params["others"] === true,
-  );
+  const isWanted = playbook.probes.some(watchesWholeApplication);
   if (kube === null || !isWanted) return undefined;
   const workloads = new Map<string, WorkloadTraits>();
   const victims = new Set<string>();
