@@ -170,6 +170,7 @@ const SPEED_GROUPS = new Set([
   "process",
   "experiment",
   "application",
+  "application-growth",
   "relay",
   "predict-small",
   "predict-large",

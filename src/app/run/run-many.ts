@@ -360,6 +360,8 @@ async function runOnce(
   progress: Progress,
   index: number,
 ): Promise<RunDone> {
+  // An earlier run on this target has used up the worker that loaded while it opened.
+  using _probes = preloadProbes();
   const { runPlaybook } = await import("../../runner/run-playbook.ts");
   const { repeat = 1, saved } = options;
   const firstSeed = saved?.plan.seed ?? options.seed;

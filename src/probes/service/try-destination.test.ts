@@ -44,6 +44,7 @@ async function place(
       node: "a",
       zone: null,
     });
+    expect(placed.expectsRefusal ?? false).toBe(placed.request.endsWith("(404)"));
     return `${spec.id}: ${placed.request} every ${spec.everyMs}`;
   });
 }
