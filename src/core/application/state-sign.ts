@@ -6,21 +6,26 @@ import type { AppWorkload } from "./workloads.ts";
 
 const STATELESS_VOLUMES = ["configMap", "secret", "projected", "downwardAPI", "image"];
 
-export function findStateSign({ controller, pods, services }: AppWorkload): StateSign {
+export function findStateSign(workload: AppWorkload): StateSign {
+  const { controller, pods } = workload;
   const volumes = pods
     .flatMap(({ spec }) => spec?.volumes ?? [])
     .filter((volume) => !STATELESS_VOLUMES.some((type) => type in volume));
-  const ports = services.flatMap(({ spec }) => spec?.ports ?? []);
+
   if (volumes.some(({ emptyDir }) => emptyDir === undefined)) return "volume";
-  if (
-    pods.some(({ spec }) => spec?.containers?.some(runsStore) === true) ||
-    ports.some(({ name = "", port }) => isStoreName(name) || isStorePort(port))
-  )
-    return "store";
+  if (runsKnownStore(workload)) return "store";
   if (controller?.kind === "statefulsets") return "StatefulSet";
   if (volumes.length > 0) return "emptyDir";
   const isPlain = controller !== undefined && pods.length > 0;
   return isPlain && !hasOperator(controller.object) ? "none" : "unknown";
+}
+
+export function runsKnownStore({ pods, services }: AppWorkload): boolean {
+  const ports = services.flatMap(({ spec }) => spec?.ports ?? []);
+  return (
+    pods.some(({ spec }) => spec?.containers?.some(runsStore) === true) ||
+    ports.some(({ name = "", port }) => isStoreName(name) || isStorePort(port))
+  );
 }
 
 export function hasOperator({ metadata }: KubeObject): boolean {

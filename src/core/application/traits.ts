@@ -55,6 +55,9 @@ export function readTraits(
     stateSign: findStateSign(workload),
     hasOperator: (controller === undefined ? pods : [controller.object]).some(hasOperator),
     services: workload.services.map(({ metadata }) => metadata.name),
+    servicesWithUnready: workload.services
+      .filter(({ spec }) => spec?.publishNotReadyAddresses === true)
+      .map(({ metadata }) => metadata.name),
     labels: selectorLabels(controller?.object.spec?.selector, pod?.metadata.labels),
     pods: pods
       .slice(0, MAX_PODS)

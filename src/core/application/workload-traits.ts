@@ -16,6 +16,8 @@ export interface WorkloadTraits {
   readonly hasOperator?: boolean;
   /** The names of its Services. */
   readonly services?: readonly string[];
+  /** Those with publishNotReadyAddresses. */
+  readonly servicesWithUnready?: readonly string[];
   /** The labels that select its pods. */
   readonly labels: Readonly<Record<string, string>>;
   readonly pods: readonly { readonly name: string; readonly node: string }[];

@@ -230,6 +230,12 @@ export interface Container {
   readonly image?: string;
   readonly command?: readonly string[];
   readonly args?: readonly string[];
+  readonly env?: readonly {
+    readonly name: string;
+    readonly value?: string;
+    readonly valueFrom?: object;
+  }[];
+  readonly envFrom?: readonly object[];
   readonly readinessProbe?: ContainerProbe;
   readonly livenessProbe?: ContainerProbe;
   readonly startupProbe?: ContainerProbe;

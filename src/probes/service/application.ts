@@ -37,6 +37,8 @@ export interface WatchedWorkload {
   readonly isBystander: boolean;
   /** This and the following are set only for a probe with `others`. */
   readonly role?: Role;
+  /** It may depend on other workloads, and the team named no page that does. */
+  readonly needsPage?: boolean;
   /** Routes and further ports. The workload is judged without those that fail beforehand. */
   readonly optionalSubjects?: readonly string[];
   /** Routes that suffice without the Service, as when a network policy admits only the controller. */

@@ -18,6 +18,8 @@ export interface WorkloadWatched extends FromMessage {
   readonly role?: Role;
   /** It has no Service for clients, so only its replicas are judged. */
   readonly isWorker?: boolean;
+  /** It may depend on other workloads, and the team named no page that does. */
+  readonly needsPage?: boolean;
   /** Routes and pages that could not be asked. They change no verdict. */
   readonly untested?: readonly UntestedRequest[];
 }
@@ -92,6 +94,7 @@ export type CauseId =
   | "no-budget"
   | "blocking-budget"
   | "ready-too-early"
+  | "unready-endpoints"
   | "cut-at-sigterm"
   | "killed-while-serving"
   | "killed-by-probe"

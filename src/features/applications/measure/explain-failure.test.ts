@@ -92,6 +92,7 @@ function record({ changes, errors = [0, 0, 0], diagnosis, status, ...story }: St
     entries: Object.entries(events).map(([type, data]) => ({ type, data }) as unknown as RunEvent),
     placed: {
       probe: workload,
+      subject: workload,
       request: "GET http://web:80/",
       connection: "mixed",
       ...story.placed,
@@ -235,6 +236,23 @@ test.each<[string, string, Partial<WorkloadTraits>, number, Errors]>([
   ["a few error pages", "", NO_HOOK, 11, [status503, 10, 10.3]],
   ["error pages for good", "", {}, 16, [status503, 10, 60]],
   ["slow requests cut after the hook", "cut-at-sigterm", {}, 16, [reset, 7, 7.5, 8]],
+  ["refusals after a short hook", "no-time-to-drain", { preStopS: 1 }, 12, [refused, 11, 12]],
+  ["refusals as a hook fails", "no-time-to-drain", {}, 11, [refused, 10, 11]],
+  ["refusals during a hook that worked", "", {}, 16, [refused, 10, 11]],
+  [
+    "refusals at a Service that ignores readiness",
+    "unready-endpoints",
+    { servicesWithUnready: ["web"] },
+    16,
+    [refused, 3, 9],
+  ],
+  [
+    "refusals there while all pods are ready",
+    "",
+    { servicesWithUnready: ["web"] },
+    16,
+    [refused, 30, 31],
+  ],
   ["cuts during the hook", "", {}, 16, [reset, 10, 11]],
   ["cuts at the kill", "killed-while-serving", {}, 41, [reset, 40, 40.2]],
 ])("in a rollout, %s give the cause %j", (_name, ids, traits, goneS, errors) => {
@@ -371,4 +389,25 @@ test("a store that fails after losing its majority is told about its quorum", ()
   expect(listIds(pair, { hit: { type: "node", nodes: ["a"] } })).toBe(
     "majority-lost,killed-by-probe",
   );
+});
+
+test("a hook that doesn't wait first is named, and never replaced by a patch", () => {
+  const traits = { preStopS: undefined } as unknown as Partial<WorkloadTraits>;
+  const { causes } = explain({ traits, changes: rollout(20), errors: [refused, 10, 11] });
+  expect(causes).toMatchObject([{ id: "no-time-to-drain", patch: "" }]);
+});
+
+test("a route's timeouts beside a stopping pod convict its controller only if that failed too", () => {
+  const placed = { route: { name: "Ingress shop/web", controller: "shop/other" } };
+  const story: Story = { changes: rollout(16), placed, errors: [SAMPLE.deadline, 15, 17] };
+  expect(listIds(story, {}, { changes: rollout(16) })).toBe("no-time-to-drain");
+  expect(listIds(story, {}, { changes: rollout(16), errors: [refused, 15, 17] })).toBe(
+    "route-controller",
+  );
+});
+
+test("two budgets for one pod explain a stuck drain", () => {
+  const budgets = [...SOUND.budgets, { name: "all", setting: "minAvailable: 1", blocks: false }];
+  const stuck = { isStuck: true, hasFailedRequests: false };
+  expect(find({ budgets }, "eviction", stuck)).toMatchObject([{ id: "blocking-budget" }]);
 });

@@ -225,14 +225,20 @@ function findGap(seen: Measurements): Text | null {
   // A connection succeeds even while the application answers with errors.
   const asked = placed.filter(({ request }) => !request.startsWith("TCP "));
   if (asked.length === 0) return say`connections only`;
+  if (seen.worst?.verdict === "missed") return null;
+  const hasPage = asked.some(({ request }) => request.startsWith("GET "));
   // A store without its quorum still says 404.
   if (asked.every(({ expectsRefusal }) => expectsRefusal))
-    return say`no page succeeded; name one in "paths"`;
+    return hasPage
+      ? say`no page succeeded; name one in "paths"`
+      : say`it answers no gRPC health check`;
   const [untested] = watched.untested ?? [];
   if (untested !== undefined) return say`without ${untested.subject}{@untested}`;
   if (hasLostMajority && watched.role !== undefined && seen.worst?.verdict === "met")
     return say`half or more of its pods were lost, and writes that need a quorum were not tested`;
   if (wasKilledAtGrace) return say`killed after its grace period, which can cut requests`;
+  if (hasPage && watched.needsPage === true)
+    return say`its default page may not use the other workloads; name one that does: --set paths=NAME=/PAGE`;
   const isUnchecked = watched.role !== undefined && (settled?.status ?? "unknown") === "unknown";
   return isUnchecked ? say`replicas not checked` : null;
 }

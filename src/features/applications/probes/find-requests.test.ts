@@ -470,3 +470,24 @@ test.each([
     expect("shop/near" in asked).toBe(isAsked);
   },
 );
+
+const CALLS_API = { env: [{ name: "API", value: "api.shop:80" }] };
+
+test.each([
+  ["names another Service", CALLS_API, "node", "", true],
+  ["may name it in a ConfigMap", { envFrom: [{ configMapRef: {} }] }, "node", "", true],
+  ["runs beside a store", {}, "redis", "", true],
+  ["only has its name in a path", { args: ["--base=/api"] }, "node", "", undefined],
+  ["has a page that the team named", CALLS_API, "node", "web=/cart", undefined],
+])("whether a workload needs a page if it %s", async (_name, container, image, paths, needs) => {
+  const { row } = await find(
+    [
+      ...pods("web", container),
+      service("web", "http:80"),
+      ...pods("api", { image }),
+      service("api", "http:80"),
+    ],
+    { paths },
+  );
+  expect([row("web")?.needsPage, row("api")?.needsPage]).toEqual([needs, undefined]);
+});

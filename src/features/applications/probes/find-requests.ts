@@ -21,6 +21,7 @@ import {
 import { say } from "../../../text/say.ts";
 import { readBackends } from "./backends.ts";
 import { type Choice, listChoices } from "./choices.ts";
+import { mayUseOthers } from "./may-use-others.ts";
 import { readRules } from "./routes/read-rules.ts";
 import { withoutNodePreference } from "./without-node-preference.ts";
 
@@ -53,6 +54,12 @@ export async function findRequests(
       ? [{ ...choice.request, ...(isOnlooker(choice) && { isOnlooker: true }) }]
       : [],
   );
+  const controllers = new Set(
+    rules.flatMap(({ entrances }) => entrances.map(({ controller }) => controller.workload)),
+  );
+  const usable = found.filter(
+    (backend) => !backend.workloads.some((name) => controllers.has(name)),
+  );
   const watched = workloads.map((workload) => {
     const role = roleOf(workload.name);
     const own = choices.filter(
@@ -62,6 +69,10 @@ export async function findRequests(
       traits: readTraits(workload, budgets.items, autoscalers.items),
       role,
       isBystander: role === "bystander",
+      needsPage:
+        !controllers.has(workload.name) &&
+        !own.some(({ isNamed }) => isNamed) &&
+        mayUseOthers(workload, workloads, usable),
       ...describeChoices(own, forbidden),
     };
   });

@@ -73,22 +73,11 @@ export function workloadMatrix(records: readonly RunRecord[]): Section | null {
       ),
     ),
   ];
-  const asksDefaultPages =
-    records.some(({ run }) => run.parameters["paths"] === "") &&
-    results.some(
-      ({ verdict, requests }) =>
-        verdict === "met" && requests.some((each) => each.startsWith("GET ")),
-    );
   const legend = [
     ...(results.some(({ isPartial }) => isPartial)
       ? [say`${PARTIAL_SIGN} means partly tested.`]
       : []),
     ...notes.map((note, index) => `[${index + 1}] ${note}`),
-    ...(asksDefaultPages
-      ? [
-          say`A front page may work while others fail. Name one that uses your data: --set paths=NAME=/PAGE.`,
-        ]
-      : []),
   ];
   return {
     id: "workloads",

@@ -35,6 +35,7 @@ export function describeWatched(
     ...(isBystander && { isBystander }),
     ...(role && { role }),
     ...(isWorker && { isWorker }),
+    ...(watched.needsPage === true && { needsPage: true }),
     ...(untested.length > 0 && { untested }),
     ...(unasked !== null && recordField("unasked", unasked)),
   };

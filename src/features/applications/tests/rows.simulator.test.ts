@@ -157,3 +157,12 @@ test.each([
   );
   expect(cells.web).toMatch(cell);
 });
+
+test("a default page earns no tick for a workload that may use others", async () => {
+  const { outcome, cells } = await run("rolling-restart", { set: { workloads: "web" } }, (event) =>
+    event.type === "workload.watched"
+      ? { ...event, data: { ...event.data, needsPage: true } }
+      : event,
+  );
+  expect([outcome, cells.web]).toEqual(["passed", expect.stringMatching(/^○ .*--set paths=/)]);
+});

@@ -11,6 +11,8 @@ import { mayBeSecondHand } from "./other-workloads.ts";
 import { drainTimePatch, gracePatch, longerGraceS, PRE_STOP_S, readinessPatch } from "./patches.ts";
 import { LAG_MS } from "./pod-events.ts";
 import { warnOfSecondCopy } from "./state.ts";
+import { explainUnreadyEndpoints } from "./unready-endpoints.ts";
+import { findUselessHook } from "./useless-hook.ts";
 
 const DRAIN_MS = PRE_STOP_S * 1000;
 /** A node's late view of the endpoints fails requests for less than this. */
@@ -23,8 +25,14 @@ export function explainHandover(failure: Failure): readonly Cause[] {
   const served = requests.filter(
     ({ pods }) => pods === "ready" || (pods === "unknown" && type !== "node"),
   );
-  return [findEarlyTraffic, ...(isGraceful ? [findNoTimeToDrain, findCutRequests] : [])]
-    .flatMap((find) => find({ ...failure, requests: served }) ?? [])
+  const own = { ...failure, requests: served };
+  // Its pods' probes and hooks can't help, so they are not to blame.
+  const ignored = explainUnreadyEndpoints(own);
+  if (ignored.length > 0) return ignored;
+  const early = findEarlyTraffic(own);
+  const hook = isGraceful && early === null ? findUselessHook(own) : null;
+  return [early, ...(isGraceful ? [findNoTimeToDrain(own), hook ?? findCutRequests(own)] : [])]
+    .filter((cause) => cause !== null)
     .map((cause) => warnOfSecondCopy(cause, traits));
 }
 

@@ -11,20 +11,27 @@ const TIGHT_SHARE = 0.8;
 const RECONNECT_MS = 5000;
 
 /** Takes out the requests that failed at a route's controller, and so never reached the workload. */
-export function explainRoutes({ requests, others }: Failure): {
+export function explainRoutes({ requests, others, history: own }: Failure): {
   readonly causes: readonly Cause[];
   readonly rest: readonly FailedRequest[];
 } {
   const direct = listBursts(requests.filter(({ placed }) => placed.route === undefined));
-  const found = others.flatMap(({ traits: { name }, outages, history }) => {
+  const handovers = listTerminations(own);
+  const found = others.flatMap(({ traits: { name }, outages, history, requests: failed }) => {
+    const seenDown = [...outages, ...listBursts(failed)];
+    // A healthy controller is silent too while it still dials a pod that has stopped.
+    const mayBeWorkloads = (request: FailedRequest): boolean =>
+      direct.some((span) => isNear(request, span)) ||
+      (request.error === "timeout" &&
+        handovers.some((span) => isNear(request, span, RECONNECT_MS)) &&
+        !seenDown.some((span) => isNear(request, span)));
     const trouble = [...outages, ...listTerminations(history)];
     // A status shows that the controller was there to send it.
     const isLost = (request: FailedRequest): boolean =>
       request.placed.route?.controller === name &&
       trouble.some((span) => isNear(request, span)) &&
       (request.error === "refused" ||
-        (["cut", "timeout"].includes(request.error) &&
-          !direct.some((span) => isNear(request, span))));
+        (["cut", "timeout"].includes(request.error) && !mayBeWorkloads(request)));
     if (!isCommon(requests, isLost)) return [];
     const lost = requests.filter(isLost);
     const route = lost[0]?.placed.route?.name ?? "";

@@ -2,6 +2,7 @@
 
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import { overlapMs } from "../../../../measure/spans.ts";
+import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import { breaksQuorum } from "../../core/breaks-quorum.ts";
 import { isUnanswered } from "./failed-requests.ts";
@@ -39,7 +40,8 @@ function wasDown({ type, requests }: Failure): boolean {
 function findBlockingBudget({ traits, type, isStuck }: Failure): Cause | null {
   const id = "blocking-budget";
   const budget = traits.budgets.find(({ blocks }) => blocks);
-  if (type !== "eviction" || !isStuck || budget === undefined) return null;
+  if (type !== "eviction" || !isStuck) return null;
+  if (budget === undefined) return findOverlappingBudgets(traits);
   // Such a budget may be all that keeps a drain from deleting the data.
   if (traits.hasOperator === true || (traits.replicas === 1 && describeState(traits) !== null))
     return {
@@ -52,6 +54,13 @@ function findBlockingBudget({ traits, type, isStuck }: Failure): Cause | null {
     text: say`Likely cause: the budget "${budget.name}" of ${traits.name} allows no eviction (${budget.setting}). Set maxUnavailable: 1 instead.`,
     patch: budgetPatch(traits, budget.name),
   };
+}
+
+function findOverlappingBudgets({ name, budgets }: WorkloadTraits): Cause | null {
+  if (budgets.length < 2) return null;
+  const names = abbreviateList(budgets.map((budget) => budget.name));
+  const text = say`Likely cause: the budgets ${names} all select the pods of ${name}, and Kubernetes evicts no pod that has several. Narrow their selectors.`;
+  return { id: "blocking-budget", text, patch: "" };
 }
 
 function findOneReplica({ traits, type }: Failure): Cause | null {

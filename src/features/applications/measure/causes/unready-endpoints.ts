@@ -1,0 +1,26 @@
+// Requests that failed because their Service ignores readiness.
+
+import { say } from "../../../../text/say.ts";
+import { isCommon } from "./failed-requests.ts";
+import type { Cause, Failure } from "./failure.ts";
+
+export function explainUnreadyEndpoints({ traits, requests, history }: Failure): readonly Cause[] {
+  const { name, servicesWithUnready = [] } = traits;
+  const [namespace] = name.split("/");
+  const unready = history.filter(({ state }) => state !== "ready" && state !== "gone");
+  return servicesWithUnready
+    .filter((service) =>
+      isCommon(
+        requests,
+        ({ placed, pods, fromMs }) =>
+          placed.subject === `${namespace}/${service}` &&
+          pods === "ready" &&
+          unready.some(({ atMs, untilMs }) => atMs <= fromMs && fromMs <= untilMs),
+      ),
+    )
+    .map((service) => ({
+      id: "unready-endpoints",
+      text: say`Likely cause: Service "${service}" has publishNotReadyAddresses, so pods of ${name} got requests while they were not ready. Give clients a Service without that setting; peers may still need it.`,
+      patch: "",
+    }));
+}
