@@ -50,8 +50,8 @@ export function fitNextStep(draft: Draft, collected: Collected): NextStep<Text> 
       commands: [shellWords(["firedrill", "status", targetName(run)])],
     };
   }
-  if (verdict === "met") return null;
-  if (verdict === null && remedy === undefined)
+  if (verdict === "met" && draft.isPartial !== true) return null;
+  if (verdict === "met" || (verdict === null && remedy === undefined))
     return advice === undefined ? null : { text: advice, commands: [] };
   const same: Rerun = {
     command: "run",

@@ -37,7 +37,7 @@ export interface WatchedWorkload {
   readonly isBystander: boolean;
   /** This and the following are set only for a probe with `others`. */
   readonly role?: Role;
-  /** It may depend on other workloads, and the team named no page that does. */
+  /** It is a store or may use other workloads, and the team named no page that tests that. */
   readonly needsPage?: boolean;
   /** Routes and further ports. The workload is judged without those that fail beforehand. */
   readonly optionalSubjects?: readonly string[];

@@ -9,10 +9,11 @@ export const judges: readonly RunJudge[] = [
 
     printFields: ({ workloads }, print) => ({
       ...(workloads && {
-        workloads: workloads.map(({ evidence, untested, ...each }) => ({
+        workloads: workloads.map(({ evidence, untested, advice, ...each }) => ({
           ...each,
           measured: print(each.measured),
           because: print(each.because),
+          ...(advice !== undefined && { advice: print(advice) }),
           ...(untested && { untested: untested.map(print) }),
           causes: each.causes.map((cause) => ({ ...cause, text: print(cause.text) })),
           ...(evidence && {

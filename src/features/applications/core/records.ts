@@ -18,7 +18,7 @@ export interface WorkloadWatched extends FromMessage {
   readonly role?: Role;
   /** It has no Service for clients, so only its replicas are judged. */
   readonly isWorker?: boolean;
-  /** It may depend on other workloads, and the team named no page that does. */
+  /** It is a store or may use other workloads, and the team named no page that tests that. */
   readonly needsPage?: boolean;
   /** Routes and pages that could not be asked. They change no verdict. */
   readonly untested?: readonly UntestedRequest[];
@@ -129,6 +129,8 @@ export interface WorkloadResult<Words = string> {
   readonly verdict: Verdict;
   /** It passed on less than full evidence, such as bare connections or its replicas alone. */
   readonly isPartial?: true;
+  /** The way to test the rest. */
+  readonly advice?: Words;
   /** It is inconclusive, but that has no part in the run's outcome. */
   readonly isAdvisory?: true;
   /** A sentence for each route or page that could not be asked. */

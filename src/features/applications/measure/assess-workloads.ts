@@ -135,6 +135,7 @@ function workloadDraft(
     ...(limit !== undefined && { limit }),
     verdict: isAdvisory === true ? null : verdict,
     ...(isPartial && { isPartial }),
+    ...(workload.advice !== undefined && { advice: workload.advice }),
     // A workload without a cause of its own may only depend on one that has.
     weight: WEIGHT.result + Number(hasOwnCause) + (workload.strain ?? 0),
   };

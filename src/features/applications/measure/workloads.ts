@@ -18,6 +18,7 @@ import { reword, sentence } from "../../../text/layout.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import type { WorkloadResult, WorkloadWatched } from "../core/records.ts";
 import { explainFailure } from "./explain-failure.ts";
+import { findGap } from "./find-gap.ts";
 import { listWorkloadFacts, type WorkloadFacts } from "./workload-facts.ts";
 
 type Row = Omit<WorkloadResult<Text>, "name" | "kind" | "requests" | "causes">;
@@ -177,13 +178,15 @@ function judgeTested(seen: Measurements): Row | null {
 function describeResult(result: ObjectiveResult<Text>, seen: Measurements): Row {
   const { verdict, spec, measured, measuredValue, because } = result;
   const isCount = spec.promise.kind === "failed-requests" && measuredValue !== null;
+  const gap = verdict === "met" ? findGap(seen, false) : null;
   return {
     verdict,
     measured: qualify(isCount ? say`${measured} failed{@workload}` : measured, seen),
     limit: limitText(spec.promise),
     strain: limitStrain(result),
     because: (isCount && describeCount(result, seen)) || nameSubjects(because, seen),
-    ...(verdict === "met" && findGap(seen) !== null && { isPartial: true }),
+    ...(gap !== null && { isPartial: true }),
+    ...(gap?.advice !== undefined && { advice: gap.advice }),
   };
 }
 
@@ -215,32 +218,8 @@ function nameSubjects(text: Text, { placed, watched }: Measurements): Text {
 }
 
 function qualify(figure: Text, seen: Measurements): Text {
-  const gap = findGap(seen);
-  return gap === null ? figure : say`${figure} (${gap})`;
-}
-
-/** The part of a full pass that the run has no evidence for. */
-function findGap(seen: Measurements): Text | null {
-  const { placed, watched, settled, wasKilledAtGrace, hasLostMajority } = seen;
-  // A connection succeeds even while the application answers with errors.
-  const asked = placed.filter(({ request }) => !request.startsWith("TCP "));
-  if (asked.length === 0) return say`connections only`;
-  if (seen.worst?.verdict === "missed") return null;
-  const hasPage = asked.some(({ request }) => request.startsWith("GET "));
-  // A store without its quorum still says 404.
-  if (asked.every(({ expectsRefusal }) => expectsRefusal))
-    return hasPage
-      ? say`no page succeeded; name one in "paths"`
-      : say`it answers no gRPC health check`;
-  const [untested] = watched.untested ?? [];
-  if (untested !== undefined) return say`without ${untested.subject}{@untested}`;
-  if (hasLostMajority && watched.role !== undefined && seen.worst?.verdict === "met")
-    return say`half or more of its pods were lost, and writes that need a quorum were not tested`;
-  if (wasKilledAtGrace) return say`killed after its grace period, which can cut requests`;
-  if (hasPage && watched.needsPage === true)
-    return say`its default page may not use the other workloads; name one that does: --set paths=NAME=/PAGE`;
-  const isUnchecked = watched.role !== undefined && (settled?.status ?? "unknown") === "unknown";
-  return isUnchecked ? say`replicas not checked` : null;
+  const gap = findGap(seen, seen.worst?.verdict === "missed");
+  return gap === null ? figure : say`${figure} (${gap.remark})`;
 }
 
 /** The objectives already report missed limits, so this adds all else, and the causes. */

@@ -476,6 +476,7 @@ const CALLS_API = { env: [{ name: "API", value: "api.shop:80" }] };
 test.each([
   ["names another Service", CALLS_API, "node", "", true],
   ["may name it in a ConfigMap", { envFrom: [{ configMapRef: {} }] }, "node", "", true],
+  ["is a store", { image: "minio" }, "node", "", true],
   ["runs beside a store", {}, "redis", "", true],
   ["only has its name in a path", { args: ["--base=/api"] }, "node", "", undefined],
   ["has a page that the team named", CALLS_API, "node", "web=/cart", undefined],
@@ -489,5 +490,5 @@ test.each([
     ],
     { paths },
   );
-  expect([row("web")?.needsPage, row("api")?.needsPage]).toEqual([needs, undefined]);
+  expect(row("web")?.needsPage).toBe(needs);
 });

@@ -1,5 +1,6 @@
 // The requests and rows of a `service` probe with `others`, which judges the whole application.
 import { findRole, isSpared, type Role } from "../../../core/application/roles.ts";
+import { runsKnownStore } from "../../../core/application/state-sign.ts";
 import { type Autoscaler, readTraits } from "../../../core/application/traits.ts";
 import {
   type AppWorkload,
@@ -72,7 +73,7 @@ export async function findRequests(
       needsPage:
         !controllers.has(workload.name) &&
         !own.some(({ isNamed }) => isNamed) &&
-        mayUseOthers(workload, workloads, usable),
+        (mayServeData(workload) || mayUseOthers(workload, workloads, usable)),
       ...describeChoices(own, forbidden),
     };
   });
@@ -81,6 +82,14 @@ export async function findRequests(
   );
   if (asked.length === 0 && unaskable.length > 0) throw nothingToAsk(unaskable);
   return { asked, watched };
+}
+
+/** A store's health page or console answers while its reads and writes fail. */
+function mayServeData(workload: AppWorkload): boolean {
+  return (
+    runsKnownStore(workload) ||
+    (workload.controller?.kind === "statefulsets" && workload.pods.length > 1)
+  );
 }
 
 /** The selected ones first. They may be in a namespace of the cluster's own. */

@@ -20,7 +20,7 @@ export function mayUseOthers(
     )
     .some(({ service: { metadata }, workloads }) => {
       if (namesHost(pod, metadata.name)) return true;
-      if (metadata.namespace !== pod.metadata.namespace || runsKnownStore(workload)) return false;
+      if (metadata.namespace !== pod.metadata.namespace) return false;
       // A program may have its store's address built in.
       return hasSettingsElsewhere(pod) || workloads.some((name) => stores.includes(name));
     });

@@ -159,10 +159,14 @@ test.each([
 });
 
 test("a default page earns no tick for a workload that may use others", async () => {
-  const { outcome, cells } = await run("rolling-restart", { set: { workloads: "web" } }, (event) =>
-    event.type === "workload.watched"
-      ? { ...event, data: { ...event.data, needsPage: true } }
-      : event,
+  const { outcome, cells, lead } = await run(
+    "rolling-restart",
+    { set: { workloads: "web" } },
+    (event) =>
+      event.type === "workload.watched"
+        ? { ...event, data: { ...event.data, needsPage: true } }
+        : event,
   );
-  expect([outcome, cells.web]).toEqual(["passed", expect.stringMatching(/^○ .*--set paths=/)]);
+  expect([outcome, cells.web]).toEqual(["passed", "○ 0 requests failed (default page only)"]);
+  expect(lead?.next?.text).toContain("--set paths=demo/web=");
 });

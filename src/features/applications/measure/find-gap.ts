@@ -1,0 +1,39 @@
+// The part of a full pass that a run has no evidence for.
+import { say, type Text } from "../../../text/say.ts";
+import type { WorkloadFacts } from "./workload-facts.ts";
+
+interface Gap {
+  /** Short enough for a table's cell. */
+  readonly remark: Text;
+  readonly advice?: Text;
+}
+
+/** Failed requests need no more evidence, so a miss only says if they were bare connections. */
+export function findGap(facts: WorkloadFacts, isMissed: boolean): Gap | null {
+  const { placed, watched, settled, wasKilledAtGrace, hasLostMajority } = facts;
+  const { name } = watched.traits;
+  // A connection succeeds even while the application answers with errors.
+  const asked = placed.filter(({ request }) => !request.startsWith("TCP "));
+  if (asked.length === 0) return { remark: say`connections only` };
+  if (isMissed || watched.role === undefined) return null;
+
+  const hasPage = asked.some(({ request }) => request.startsWith("GET "));
+  const advice = say`Requests that need the data or dependencies of ${name} were not tested. Name such a page with --set paths=${name}=/PAGE.`;
+  if (hasLostMajority)
+    return {
+      remark: say`quorum not tested`,
+      advice: say`${name} lost half or more of its pods, and may have answered without its quorum. If it needs one, spread its members over three nodes.`,
+    };
+  if (asked.every(({ expectsRefusal }) => expectsRefusal))
+    return hasPage
+      ? { remark: say`no page succeeded`, advice }
+      : { remark: say`no gRPC health check` };
+  const [untested] = watched.untested ?? [];
+  if (untested !== undefined) return { remark: say`without ${untested.subject}{@untested}` };
+  if (wasKilledAtGrace)
+    return { remark: say`killed after its grace period, which can cut requests` };
+  if (hasPage && watched.needsPage === true) return { remark: say`default page only`, advice };
+  return (settled?.status ?? "unknown") === "unknown"
+    ? { remark: say`replicas not checked` }
+    : null;
+}
