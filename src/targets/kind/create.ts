@@ -222,7 +222,8 @@ async function provision(
   let image = PAUSE_IMAGE;
   try {
     await markDisposable(machines, signal);
-    image = (await readPauseImage(machines, LAYOUTS.kubeadm, signal)) ?? image;
+    if (deployment?.hasApplication !== true)
+      image = (await readPauseImage(machines, LAYOUTS.kubeadm, signal)) ?? image;
     if (configText(configFile).includes(ETCD_DISK_LABEL)) {
       onProgress(say`moving etcd to a disk of its own`);
       await addEtcdDisks(kube, machines, signal);

@@ -2,6 +2,7 @@ import type { SharedByRuns } from "../../../app/run/run-preparer.ts";
 import type { Playbook } from "../../../core/playbook.ts";
 import { SERVICE_PROBE } from "../../../core/records/customers.ts";
 import type { Target } from "../../../core/target/target.ts";
+import { keepFacts } from "../runner/keep-facts.ts";
 
 /** Null on a real cluster, where each run must leave nothing behind. */
 export async function shareProbingPod(
@@ -16,7 +17,7 @@ export async function shareProbingPod(
   ]);
   const pods = openSharedPods(target);
   return {
-    target: pods.target,
+    target: keepFacts(pods.target, playbooks),
     options: {
       podOwner: pods.owner,
       adapters: {
