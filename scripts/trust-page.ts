@@ -91,11 +91,11 @@ const CLAIMS: readonly Claim[] = [
     results: { "": "applications" },
     title: "The application suite agrees with a client, on public applications",
     how:
-      "Each runs from its maintainers' chart or manifests, beside a client that enters as users do. A row is one workload in one drill, and its judgement is model-labelled. " +
-      "The blind ones played no part in the development, and these are their first results: the suite on a form made healthy, and one drill on a sick twin. The goal is no false ✓.",
+      "Each runs from its public chart or manifests, beside a client that enters as users do. A row is one workload in one drill, and its judgement is model-labelled. " +
+      "Each blind trial took new applications after the last one's fixes, and these are their first results: the suite on a form made healthy, and one drill on a sick twin. The goal is no false ✓.",
     notCovered:
       "The images were rebuilt from packages, and are not in the checkout, so no script repeats this. The voting app's worker was rewritten in Python. " +
-      "redis-ha stayed down after the drain, and we stopped that run. Ingress controllers other than Traefik, operators, and volumes that are bound to a node.",
+      "redis-ha stayed down after the drain, and we stopped that run. Ingress controllers other than Traefik and Skipper, operators, and volumes that are bound to a node.",
   },
   {
     results: { "": "predict" },
@@ -163,8 +163,6 @@ const LIMITS: Readonly<Record<string, string>> = {
   "member crash beside bash, retrying its write after 300 ms":
     "Both hold the fault for 3 s. Firedrill also sets up TLS and probes, verifies the undo, counts lost writes and writes a report.",
   "member crash beside Chaos Toolkit": "It runs the same script, with the same 5 s.",
-  "a chart to a verdict":
-    "Each of the four drills starts a probing pod, measures a baseline, and watches the recovery for 2 s. The script sends no request.",
 };
 const SPEED_GROUPS = new Set([
   "process",
