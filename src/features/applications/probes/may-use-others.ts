@@ -13,7 +13,7 @@ export function mayUseOthers(
 ): boolean {
   const [pod] = workload.pods;
   if (pod === undefined) return false;
-  const stores = all.filter(runsKnownStore).map(({ name }) => name);
+  const stores = new Set(all.filter(runsKnownStore).map(({ name }) => name));
   return backends
     .filter(
       ({ workloads, purpose }) => purpose !== "internal" && !workloads.includes(workload.name),
@@ -22,7 +22,7 @@ export function mayUseOthers(
       if (namesHost(pod, metadata.name)) return true;
       if (metadata.namespace !== pod.metadata.namespace) return false;
       // A program may have its store's address built in.
-      return hasSettingsElsewhere(pod) || workloads.some((name) => stores.includes(name));
+      return hasSettingsElsewhere(pod) || workloads.some((name) => stores.has(name));
     });
 }
 
