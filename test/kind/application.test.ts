@@ -38,7 +38,7 @@ describe("a new cluster for each command", ready, () => {
     const before = listClusters();
     const green = await reader.runBlock("docs/guides/pull-requests.md", "docker build");
     expect(green).toContain("4 playbooks: 4 passed");
-    expect(green).toMatch(/default\/web +[\d.]+ s \(timer shortened by\b.*\n? *30 s\)/);
+    expect(green).toMatch(/default\/web +[\d.]+ s \(timer shortened by 30 s\)/);
     expect(green).toContain("paths=default/web=/PAGE");
     expect(listClusters()).toBe(before);
     expect(cli.record().facts?.deployed).toMatchObject({

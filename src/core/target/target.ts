@@ -365,6 +365,8 @@ export interface Target extends AsyncDisposable {
   /** Known reasons for lacking a capability that its type usually has: "cp-1 has no perl". */
   readonly lacks?: ReadonlyMap<Capability, Text>;
   readonly facts: (signal: AbortSignal) => Promise<TargetFacts>;
+  /** Makes the nodes forget connections that an earlier fault left unanswered. Only on kind. */
+  readonly forgetUnanswered?: (signal: AbortSignal) => Promise<void>;
   /** Read-only. A member that is down is reported in the view and never throws. */
   readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   readonly etcd: EtcdReader;

@@ -16,6 +16,7 @@ import { requireBalancer } from "./balancer.ts";
 import { type KindContainer, kindContainers, kindFrontUrl, unknownCluster } from "./cluster.ts";
 import { readDeployed } from "./deployed.ts";
 import { noteDaemon } from "./existence.ts";
+import { forgetUnanswered } from "./forget-unanswered.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
 import { reachKind, relayMode } from "./reach.ts";
@@ -104,7 +105,12 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
     const found = await target.facts(within);
     return { ...found, ...findShortenedGrace(found), ...(deployed && { deployed }) };
   };
-  return { ...withRelay(target, relay), facts, [Symbol.asyncDispose]: owned.keep() };
+  return {
+    ...withRelay(target, relay),
+    facts,
+    forgetUnanswered: (within) => forgetUnanswered(target.name, within),
+    [Symbol.asyncDispose]: owned.keep(),
+  };
 }
 
 function withRelay(target: Target, relay: Relay | null): Target {

@@ -2,7 +2,7 @@ import type { SharedByRuns } from "../../../app/run/run-preparer.ts";
 import type { Playbook } from "../../../core/playbook.ts";
 import { SERVICE_PROBE } from "../../../core/records/customers.ts";
 import type { Target } from "../../../core/target/target.ts";
-import { keepFacts } from "../runner/keep-facts.ts";
+import { bestEffort } from "../../../util/attempt.ts";
 
 /** Null on a real cluster, where each run must leave nothing behind. */
 export async function shareProbingPod(
@@ -11,9 +11,10 @@ export async function shareProbingPod(
 ): Promise<SharedByRuns | null> {
   if (target.environment !== "disposable" || target.kube === null || !playbooks.every(canShare))
     return null;
-  const [{ openSharedPods }, { placeProbe }] = await Promise.all([
+  const [{ openSharedPods }, { placeProbe }, { keepFacts }] = await Promise.all([
     import("../runner/shared-pods.ts"),
     import("../../../probes/service/place.ts"),
+    import("../runner/keep-facts.ts"),
   ]);
   const pods = openSharedPods(target);
   return {
@@ -21,8 +22,13 @@ export async function shareProbingPod(
     options: {
       podOwner: pods.owner,
       adapters: {
-        placeProbe: (placing, signal) =>
-          placeProbe({ ...placing, providePod: pods.provide }, signal),
+        placeProbe: async (placing, signal) => {
+          const [placement] = await Promise.all([
+            placeProbe({ ...placing, providePod: pods.provide }, signal),
+            target.forgetUnanswered && bestEffort(target.forgetUnanswered(signal)),
+          ]);
+          return placement;
+        },
       },
     },
     [Symbol.asyncDispose]: pods[Symbol.asyncDispose],

@@ -233,6 +233,7 @@ test.each<[string, string, Partial<WorkloadTraits>, number, Errors]>([
   ],
   ["refusals despite a probe", "ready-too-early", {}, 16, [refused, 10, 14]],
   ["error pages of a new pod", "ready-too-early", NO_HOOK, 11, [status503, 10, 14]],
+  ["the seconds of one slow error page", "", {}, 16, [status502, 10, 10.1, 1.6]],
   ["a few error pages", "", NO_HOOK, 11, [status503, 10, 10.3]],
   ["error pages for good", "", {}, 16, [status503, 10, 60]],
   ["slow requests cut after the hook", "cut-at-sigterm", {}, 16, [reset, 7, 7.5, 8]],

@@ -78,7 +78,8 @@ function hasWarmUp(failure: Failure): boolean {
     );
     return request.error === "refused" && mayHaveMetClosedPort(request) && !mayHaveStopped;
   });
-  return listBursts(suspects).some(
+  // One request that is slow to fail doesn't make a lasting failure.
+  return listBursts(suspects.map(({ fromMs }) => ({ fromMs, toMs: fromMs }))).some(
     ({ fromMs, toMs }) =>
       toMs - fromMs >= MIN_WARM_UP_MS &&
       suspects.some((first) => first.fromMs === fromMs && first.sinceArrivalMs <= 1.5 * LAG_MS),
