@@ -143,6 +143,18 @@ test.each([
   expect([run.outcome, run.summary]).toEqual(["refused", expect.stringContaining(cure)]);
 });
 
+test("two changes that only fit one at a time are refused", async () => {
+  const run = await drill(CHANGE, {
+    set: { timeout: "4h" },
+    edit: (playbook) => ({
+      ...playbook,
+      method: playbook.method.flatMap((step) => [step, { ...step, name: "Second" }]),
+    }),
+  });
+  expect(run.outcome).toBe("refused");
+  expect(run.summary).toContain('Step "Second" may take');
+});
+
 test("a real cluster needs a plan, whose digest covers every command", async () => {
   expect((await drill(CHANGE, { environment: "staging" })).outcome).toBe("refused");
   const run = await drill(CHANGE, { environment: "staging", isApproved: true });

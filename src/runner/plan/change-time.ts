@@ -5,15 +5,25 @@ import type { DrillStep, Playbook } from "../../core/playbook.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 
+function sumTimeouts({ breaks }: StepPlan): number {
+  return breaks.reduce((sum, op) => sum + ("timeoutMs" in op ? op.timeoutMs : 0), 0);
+}
+
+function isChange({ breaks }: StepPlan): boolean {
+  return findTeamChange(breaks) !== undefined;
+}
+
 /** Refuses a limit that would cut a healthy change off halfway. */
 export function requireTimeForChange(
   { guards, baselineMs, after }: Playbook,
   { name, deadlineMs, holdMs }: DrillStep,
-  { breaks }: StepPlan,
+  plan: StepPlan,
+  earlier: readonly StepPlan[],
 ): void {
-  if (findTeamChange(breaks) === undefined) return;
-  const stepMs = breaks.reduce((sum, op) => sum + ("timeoutMs" in op ? op.timeoutMs : 0), holdMs);
-  const isRunShort = baselineMs + stepMs + after.soakMs >= guards.maxDurationMs;
+  if (!isChange(plan)) return;
+  const stepMs = holdMs + sumTimeouts(plan);
+  const earlierMs = earlier.filter(isChange).reduce((sum, each) => sum + sumTimeouts(each), 0);
+  const isRunShort = baselineMs + earlierMs + stepMs + after.soakMs >= guards.maxDurationMs;
   if (!isRunShort && stepMs < (deadlineMs ?? Infinity)) return;
   const limit = isRunShort ? "spec.guards.maxDuration" : say`the step's deadline`;
   throw createError(

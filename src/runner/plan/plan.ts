@@ -71,12 +71,14 @@ export async function makePlan(
       { seed, outputs, watched, isV1, site: siteContext(playbook, target, site) },
       signal,
     );
-    if (planned.stepOps !== undefined)
+    if (step.kind === "drill" && planned.stepOps !== undefined) {
+      requireTimeForChange(playbook, step, planned.stepOps, drills);
       drills.push({
         ...planned.stepOps,
         name: step.name,
         endsAt: findEndingStep(playbook.method, index),
       });
+    }
     const handed = drills.filter(({ endsAt }) => endsAt === index);
     const sites = target.sites && {
       contexts: target.sites.contexts,
@@ -263,7 +265,6 @@ async function planStep(
   const state = await retryUntilPicked(target, prepare, signal);
   const planned = adaptPlan(bound.plan(state), playbook, index, target);
   if (step.heals === true) requireHealable(step, planned);
-  requireTimeForChange(playbook, step, planned);
   outputs.set(step.name, planned.output ?? null);
   const notes = [
     ...describeReach(await readReach(target, playbook.probes, planned, signal)),
