@@ -277,7 +277,7 @@ async function runOnTarget(
     keep ||= done.some(({ exitCode }) => exitCode === EXIT.leftBroken);
     return done;
   } finally {
-    if (used.target.throwAway && (keep || used.target.capabilities.has("etcd")))
+    if (used.isTemporary && (keep || used.target.capabilities.has("etcd")))
       print(
         keep
           ? say`kept the cluster; check it with firedrill status, and delete it with firedrill down ${used.target.name}`

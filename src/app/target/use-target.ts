@@ -105,7 +105,9 @@ export function checkName(name: string): string {
 
 export interface UsedTarget {
   readonly target: Target;
-  /** Releases the target, and destroys a disposable one unless `keep` is set. */
+  /** Whether this command created it. */
+  readonly isTemporary: boolean;
+  /** Releases the target, and destroys a temporary one unless `keep` is set. */
   readonly release: (keep: boolean) => Promise<void>;
 }
 
@@ -136,6 +138,7 @@ export async function useTarget(
   );
   return {
     target,
+    isTemporary,
     release: async (keep) => {
       await target[Symbol.asyncDispose]();
       if (isTemporary && !keep) await destroy();
