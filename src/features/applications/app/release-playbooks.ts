@@ -2,8 +2,7 @@
 import { createError } from "../../../core/errors.ts";
 import type { Playbook } from "../../../core/playbook.ts";
 import { say } from "../../../text/say.ts";
-
-export const RELEASE_DRILL = "release-change";
+import { RELEASE_DRILL } from "../core/release-acts.ts";
 
 function findChange({ method }: Playbook) {
   return method

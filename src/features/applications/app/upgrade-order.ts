@@ -6,14 +6,13 @@ import { readReleaseChanged } from "../../../core/application/release.ts";
 import { createError } from "../../../core/errors.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { stableStringify } from "../../../util/json.ts";
-import { isReleaseChange } from "../core/release-acts.ts";
+import { isReleaseChange, RELEASE_DRILL } from "../core/release-acts.ts";
 import {
   changesRelease,
   isRollback,
   isUpgrade,
   missingOldRelease,
   namesOldRelease,
-  RELEASE_DRILL,
 } from "./release-playbooks.ts";
 
 /** An upgrade or rollback without releases of its own joins each cluster that gets an old release. */

@@ -5,7 +5,7 @@ import type { Playbook } from "../../../core/playbook.ts";
 import { SERVICE_PROBE } from "../../../core/records/customers.ts";
 import { IMAGES } from "../../../core/versions.ts";
 import { parseDuration } from "../../../util/duration.ts";
-import { changesRelease } from "./release-acts.ts";
+import { isReleaseStep } from "./release-acts.ts";
 import type { LossRules } from "./store-records.ts";
 
 export interface CountSettings {
@@ -42,7 +42,7 @@ export function readCountSettings({
     rules: {
       rpoMs: parseDuration(rpo) ?? null,
       isStrict: strictRpo !== undefined,
-      changesRelease: method.some(changesRelease),
+      changesRelease: method.some(isReleaseStep),
     },
   };
 }

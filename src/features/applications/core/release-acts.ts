@@ -3,8 +3,10 @@ import { type Op, opFacts } from "../../../core/operations/index.ts";
 import type { MethodStep } from "../../../core/playbook.ts";
 import type { Act } from "../../../core/records/event.ts";
 
-export function changesRelease(step: MethodStep): boolean {
-  return step.kind === "drill" && step.drill === "release-change";
+export const RELEASE_DRILL = "release-change";
+
+export function isReleaseStep(step: MethodStep): boolean {
+  return step.kind === "drill" && step.drill === RELEASE_DRILL;
 }
 
 export function isReleaseChange(op: { readonly op: string }): boolean {

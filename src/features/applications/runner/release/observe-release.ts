@@ -7,7 +7,7 @@ import type { WorkingProbe } from "../../../../probes/service/working-probe.ts";
 import type { ObserveRun } from "../../../../runner/run/observer.ts";
 import type { StepContext } from "../../../../runner/steps/context.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
-import { changesRelease, isReleaseChange } from "../../core/release-acts.ts";
+import { isReleaseChange, isReleaseStep } from "../../core/release-acts.ts";
 import { compareClaims } from "./compare-claims.ts";
 import {
   findWithdrawn,
@@ -42,7 +42,7 @@ interface Comparison {
 
 export const observeRelease: ObserveRun = ({ playbook, target: { kube } }) => {
   const probe = playbook.probes.find(watchesWholeApplication);
-  if (kube === null || !playbook.method.some(changesRelease)) return undefined;
+  if (kube === null || !playbook.method.some(isReleaseStep)) return undefined;
   const { workloads = "all", bystanders } = serviceParams.parse(probe?.params ?? {});
   const followed: Followed = {
     kube,

@@ -5,7 +5,7 @@ import { opFacts } from "../../../../core/operations/index.ts";
 import type { StepIntent } from "../../../../core/records/event.ts";
 import type { ObserveRun } from "../../../../runner/run/observer.ts";
 import { holdsWithin } from "../../../../util/poll.ts";
-import { changesRelease, readReleaseAct } from "../../core/release-acts.ts";
+import { isReleaseStep, readReleaseAct } from "../../core/release-acts.ts";
 import { awaitEarlierDrill } from "./await-earlier-drill.ts";
 import { type FollowedReplicas, followReplicas } from "./follow-replicas.ts";
 import { type Haste, noteSettled, watchRecovery } from "./watch-recovery.ts";
@@ -42,7 +42,7 @@ export const observeReplicas: ObserveRun = ({ playbook, target: { kube } }) => {
           run.journal,
           [...workloads.values()],
           victims,
-          playbook.method.some(changesRelease),
+          playbook.method.some(isReleaseStep),
         );
         instruments.use(replicas);
         await holdsWithin(FIRST_LIST_WITHIN_MS, replicas.isCurrent, run.stop.signal);

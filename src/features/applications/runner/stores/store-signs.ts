@@ -1,5 +1,5 @@
 // Compares a store's pods before and after a drill, as evidence for the cause of a loss.
-
+import { countRestarts } from "../../../../core/application/pod-life.ts";
 import { STATELESS_VOLUMES } from "../../../../core/application/state-sign.ts";
 import { type AppWorkload, routesTo } from "../../../../core/application/workloads.ts";
 import { objectName, type Pod } from "../../../../core/kube/objects.ts";
@@ -29,7 +29,7 @@ export function compareStore(before: Snapshot, after: Snapshot): StoreSigns | un
     hasEmptyDir: volumes.some(({ emptyDir }) => emptyDir !== undefined),
     wasReplaced,
     wasRestarted:
-      wasReplaced || old.some((pod) => countRestarts(findAgain(pod)) > countRestarts(pod)),
+      wasReplaced || old.some((pod) => countRestarts(findAgain(pod) ?? pod) > countRestarts(pod)),
     keptClaims: listClaims(old).every((claim) => listClaims(now).includes(claim)),
     wasPromoted: listServing(after).some((pod) => existed.has(pod) && !served.has(pod)),
     hasReplicas: old.length > 1,
@@ -61,11 +61,4 @@ function listClaims(pods: readonly Pod[]): readonly string[] {
   return pods
     .flatMap(({ spec }) => spec?.volumes ?? [])
     .flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []);
-}
-
-function countRestarts(pod: Pod | undefined): number {
-  return (pod?.status?.containerStatuses ?? []).reduce(
-    (sum, { restartCount }) => sum + restartCount,
-    0,
-  );
 }
