@@ -28,7 +28,7 @@ export interface Reader {
   readonly home: string;
   /** Runs the command that contains `part`. */
   readonly runLine: Run;
-  /** Runs that command's whole block in one shell, up to the first failure. */
+  /** Runs that command's whole block in one shell. `code` applies to its last command. */
   readonly runBlock: Run;
   /** Runs a script of the test's own in the same surroundings. */
   readonly shell: (script: string, options?: Omit<Options, "values">) => Promise<string>;
@@ -48,6 +48,9 @@ case "$* " in
 esac
 exec "${FIREDRILL.join('" "')}" "$@"
 `;
+
+/** No test expects this exit code, so a block that ends early always fails. */
+const ENDED_EARLY = 99;
 
 const succeeded = new Set<string>();
 
@@ -120,7 +123,8 @@ export function createReader(
     async (page, part, options) => {
       const commands = selectCommands(page, part, scope);
       // `bash -e` ignores a failure on the left of &&.
-      const output = await shell(substitute(commands.join(" || exit\n"), options?.values), options);
+      const script = commands.join(` || exit ${ENDED_EARLY}\n`);
+      const output = await shell(substitute(script, options?.values), options);
       for (const command of commands) succeeded.add(`${page}: ${command}`);
       return output;
     };
@@ -128,8 +132,7 @@ export function createReader(
     home,
     shell,
     runLine: run("Line"),
-    // A block that fails has not run its later commands.
-    runBlock: (page, part, options) => run("Block")(page, part, { ...options, code: 0 }),
+    runBlock: run("Block"),
     useCluster: (kubeconfig, ...names) => {
       const config = parse(readFileSync(kubeconfig, "utf8")) as {
         readonly contexts: readonly object[];
