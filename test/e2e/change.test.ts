@@ -89,11 +89,12 @@ test("a guard ends the command's children, and then runs the rollback once", asy
       // Clients have no login yet, so this locks them out.
       command: `(trap 'sleep 1; echo ended >>log; exit' TERM; sleep 600 & wait) &
         etcdctl user add root:x; etcdctl auth enable; echo begun >>log; wait`,
-      rollback: "echo reverted >>log; etcdctl --user root:x auth disable",
+      rollback: 'echo reverted >>log; etcdctl --user "$(cat login)" auth disable',
     },
     `probes: { writes: { type: etcd-write, ${WIDE_PROBE} } }
   guards: { stopWhen: [{ probe: writes, downFor: 10s }] }`,
   );
+  cli.file("login", "root:x");
   expect(await expectExit(cli, 5, "run", file)).toContain('"Migrate" was rolled back');
   expect(readLog(cli)).toEqual(["begun", "ended", "reverted"]);
   await expectExit(cli, 0, "report", "verify", cli.newestRun());
