@@ -26,7 +26,7 @@ const LONGEST_MS = 20 * 60_000;
 /** Expected `plan` refusals of playbooks that can't run on these machines. */
 const REFUSED: Readonly<Record<string, string>> = {
   "api-nospace": "quota is 2 GiB",
-  "application/pod-crash": "has no Service",
+  "application/pod-crash": "disposable",
   "application/rollback": "disposable",
   "application/rolling-restart": "disposable",
   "application/upgrade": "disposable",

@@ -62,6 +62,8 @@ export async function previewServiceProbes(
   for (const probe of context.playbook.probes.filter(({ type }) => type === SERVICE_PROBE)) {
     try {
       const { asked } = await planProbe(atSite(context, probe.site), probe, signal);
+      // Workloads without a Service are judged by their replicas.
+      if (asked.length === 0) continue;
       const requests = asked.map(({ settings }) => describeRequest(settings));
       const image = probeImage(serviceParams.parse(probe.params));
       const interval = formatDuration(probe.everyMs);
