@@ -123,7 +123,7 @@ const CLAIMS: readonly Claim[] = [
     title: "The regression gate is quiet, and catches a slower election",
     how:
       "`leader-crash` runs on a new local etcd, in turn with the usual election timeout and with twice that. No run is left out. " +
-      "Each rate comes from 10,000 random draws, which [the gate](../reference/regression-gate.md) judges with its defaults and all three objectives. " +
+      "Each rate comes from 10,000 random draws, which [the gate](../guides/pull-requests.md) judges with its defaults and all three objectives. " +
       "A false alarm is `worse` between usual runs; caught is `worse` for doubled against usual ones. `--count 0` and `npm test` repeat the draws on the stored values.",
     notCovered:
       "An earlier set of runs, at a load average of up to 74, caught only 74 % in fives, and 98 % against 20: one usual run as slow as a doubled one hides a regression from a rank test of five. " +

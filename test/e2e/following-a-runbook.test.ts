@@ -54,7 +54,7 @@ test("other terminals answer a blind run, and one of two simultaneous answers co
     "answer the current question: firedrill answer noticed",
   );
   const [replies, status] = (
-    await reader.runBlock("docs/guides/following-a-runbook.md", "firedrill answer noticed")
+    await reader.runBlock("docs/guides/runbooks.md", "firedrill answer noticed")
   ).split(/^local:lab/m);
   expect(status).toMatch(/book\.md: step 2\n {2}The safety net \(automatic undo\) fires in/);
   const both = await Promise.all(

@@ -82,7 +82,7 @@ test("another project type-checks and runs the API example", () => {
 });
 
 test("the documented removal leaves no file or program of Firedrill's in the home", async () => {
-  await reader.runBlock("docs/start/questions.md", "npm uninstall", {
+  await reader.runBlock("docs/start/install.md", "npm uninstall", {
     env: { npm_config_prefix: prefix },
   });
   expect(await reader.shell("find ~/.[!.]* -name 'firedrill*'")).toBe("");

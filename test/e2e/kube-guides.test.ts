@@ -92,25 +92,25 @@ describe("the guides", needs(missing), () => {
 
   test("a drill confirms the prediction in its plan, and the printed role is enough to predict", async () => {
     await using desk = openDesk("prod");
-    const drill = await desk.runBlock("docs/guides/predict.md", "plan --predict", {
+    const drill = await desk.runBlock("docs/guides/readiness.md", "plan --predict", {
       env: { FIREDRILL_HOME: lab.cli.home },
       values: { "kind:lab": "local:lab" },
     });
     expect(drill).toMatch(/predicted, not tested[^]*front\/deployment\/web: confirmed/);
 
     await desk.shell("kubectl label nodes --all --overwrite topology.kubernetes.io/zone=a");
-    await desk.runBlock("docs/guides/predict.md", "firedrill rbac");
+    await desk.runBlock("docs/guides/readiness.md", "firedrill rbac");
     await desk.shell(`kubectl config set-credentials predictor --token "$(kubectl -n firedrill create token predictor)"
       kubectl config set-context prod --user predictor`);
-    await desk.runLine("docs/guides/predict.md", "kubectl get pods");
+    await desk.runLine("docs/guides/readiness.md", "kubectl get pods");
     const outputs = [
-      await desk.runLine("docs/guides/predict.md", "losses.html", { code: 1 }),
-      await desk.runLine("docs/guides/predict.md", "--from", { code: 1 }),
+      await desk.runLine("docs/guides/readiness.md", "losses.html", { code: 1 }),
+      await desk.runLine("docs/guides/readiness.md", "--from", { code: 1 }),
     ];
     for (const output of outputs)
       expect(output).toContain("If zone a is lost, front/deployment/web");
     expect(desk.read("losses.html")).toContain("What each loss would do");
-    expect(await desk.runLine("docs/guides/predict.md", "--drain node")).not.toContain(
+    expect(await desk.runLine("docs/guides/readiness.md", "--drain node")).not.toContain(
       "Not checked",
     );
   });
@@ -132,14 +132,14 @@ describe("the guides", needs(missing), () => {
     const engine = { "NAMESPACE/NAME": "front/web" };
     const expectGranted = (who: string) =>
       vi.waitFor(() => desk.shell(`kubectl auth can-i patch deployment/web -n front ${who}`), WAIT);
-    await desk.runLine("docs/guides/eks.md", "firedrill rbac", { values: engine });
+    await desk.runLine("docs/guides/managed.md", "firedrill rbac", { values: engine });
     await expectGranted("--as ada --as-group firedrill");
-    await desk.runLine("docs/guides/gke.md", "firedrill rbac", {
+    await desk.runLine("docs/guides/managed.md", "firedrill rbac", {
       values: { ...engine, EMAIL: "ada@example.com" },
     });
     await expectGranted("--as ada@example.com");
     const group = "0d0a6c9e-5f2c-481b-9e00-7f3a9c000000";
-    await desk.runLine("docs/guides/aks.md", "firedrill rbac", {
+    await desk.runLine("docs/guides/managed.md", "firedrill rbac", {
       values: { ...engine, GROUP_OBJECT_ID: group },
     });
     await expectGranted(`--as ada --as-group ${group}`);
@@ -168,7 +168,7 @@ describe("the guides", needs(missing), () => {
     });
     expect(answer("right")).toBe("yes");
     bucket.objects.set("etcd/etcd.db", readFileSync(join(desk.cli.dir, "plain", "etcd.db")));
-    await desk.runBlock("docs/guides/snapshots.md", "--against", {
+    await desk.runBlock("docs/guides/backups.md", "--against", {
       values: { "s3://backups": bucket.url },
       env: bucket.env,
     });
@@ -194,7 +194,7 @@ describe("the guides", needs(missing), () => {
       desk.runBlock("docs/guides/approvals.md", "firedrill run"),
       vi.waitFor(
         async () =>
-          expect(await desk.runBlock("docs/guides/notify.md", "describe lease")).toContain(
+          expect(await desk.runBlock("docs/guides/approvals.md", "describe lease")).toContain(
             "A drill is running",
           ),
         WAIT,

@@ -88,7 +88,7 @@ test("a Kubernetes backup is booted, decrypted, reported and deleted, and a miss
     "/etc/kubernetes/enc/enc.yaml": config,
     "/var/backups/etcd/snapshot.db": backup,
   };
-  await createReader(cli).runBlock("docs/guides/snapshots.md", "--encryption-config", { values });
+  await createReader(cli).runBlock("docs/guides/backups.md", "--encryption-config", { values });
   const [step] = cli.record().steps;
   expect(step?.effect?.backup?.answers.map(({ answer }) => answer)).toEqual([
     "yes",

@@ -185,7 +185,7 @@ describe("a fleet", needs(whyNoFleet), () => {
   test("the image runs the demo as the page for macOS says", async () => {
     await using cli = tempCli();
     expect(
-      await createReader(cli).runLine("docs/start/macos.md", "docker run", {
+      await createReader(cli).runLine("docs/start/install.md", "docker run", {
         values: { firedrill: IMAGE },
       }),
     ).toContain("PASSED");

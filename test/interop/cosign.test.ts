@@ -1,4 +1,4 @@
-// The cosign command of docs/reference/evidence.md. test/integration/evidence/evidence-docs.test.ts runs the others.
+// The cosign command of docs/verify.md. test/integration/evidence/evidence-docs.test.ts runs the others.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { signedRun } from "../support/signed-run.ts";
 
 test("cosign verifies a record offline, until it is changed", needsPrograms("cosign"), () => {
   using run = signedRun();
-  const blocks = readFences("docs/reference/evidence.md", /^sh$/);
+  const blocks = readFences("docs/verify.md", /^sh$/);
   const command = blocks.find((text) => text.startsWith("cosign")) ?? "false";
   // The dead proxy keeps it from asking Sigstore's servers.
   const env = { ...process.env, KEY: join(run.root, "run.pub"), HTTPS_PROXY: "http://127.0.0.1:1" };

@@ -65,7 +65,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
     const pods = (): readonly string[] =>
       admin("-n", "cart", "get", "pods", "-o", "name").split("\n");
     const before = pods();
-    const output = await createAdministrator(cli).runBlock("docs/start/managed.md", "target add");
+    const output = await createAdministrator(cli).runBlock("docs/guides/managed.md", "target add");
     expect(output).toContain("firedrill plan --target cluster:staging pod-kill");
     expect(cli.record(), output).toMatchObject({
       outcome: "passed",
@@ -102,7 +102,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
       docker exec ${plane} rm /var/lib/etcd/backup.db
       docker cp ${plane}:/etc/kubernetes/pki .`);
     const values = { "/mnt/safe/pki": "pki", "/var/backups/etcd": "daily" };
-    await reader.runBlock("docs/guides/snapshots.md", "--kit", { values });
+    await reader.runBlock("docs/guides/backups.md", "--kit", { values });
     expect(JSON.stringify(cli.record().steps[0]?.effect?.backup)).toContain("match this snapshot");
 
     using _volume = offerVolume({ kubeconfig: KUBECONFIG, workers });
@@ -122,7 +122,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
       "--for=jsonpath={.status.phase}=Bound",
       "--timeout=120s",
     );
-    expect(await reader.runBlock("docs/guides/snapshots.md", "pvc://")).toContain("backup.db");
+    expect(await reader.runBlock("docs/guides/backups.md", "pvc://")).toContain("backup.db");
     await expect
       .poll(() => admin("-n", "backups", "get", "pods", "-o", "name"), PATIENTLY)
       .toBe("");
@@ -131,7 +131,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
   test("a kubelet is stopped through a pod", async () => {
     await using cli = tempCli();
     spreadPods();
-    await createAdministrator(cli).runBlock("docs/guides/nodes-by-pod.md", "target add", {
+    await createAdministrator(cli).runBlock("docs/guides/managed.md", "target add", {
       values: { front: "cart" },
     });
     expect(cli.record().steps[0]).toMatchObject({

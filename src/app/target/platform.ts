@@ -19,7 +19,7 @@ export function requireSupportedType(
     "PLATFORM_UNSUPPORTED",
     say`a ${found.type} target does not work on ${NAMES[platform] ?? platform}`,
     platform === "win32"
-      ? say`run Firedrill in WSL 2, or in its container image (see docs/start/macos.md)`
-      : say`run this on Linux, or in Firedrill's container image (see docs/start/macos.md)`,
+      ? say`run Firedrill in WSL 2, or in its container image (see docs/start/install.md)`
+      : say`run this on Linux, or in Firedrill's container image (see docs/start/install.md)`,
   );
 }

@@ -1,5 +1,5 @@
 // The "redacted" field of an altered line in a chained file (a journal or the ledger). See
-// docs/reference/evidence.md for the design.
+// docs/verify.md for the design.
 import { isObject } from "../../util/json.ts";
 
 export interface RedactionMark {

@@ -1,4 +1,4 @@
-// Runs every marked command in docs/reference/evidence.md as a reader would. Each must succeed on a
+// Runs every marked command in docs/verify.md as a reader would. Each must succeed on a
 // signed run and fail on a tampered one.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -48,7 +48,7 @@ test("marked blocks and test cases match one to one", () => {
 });
 
 for (const [name, { programs, spoil }] of Object.entries(CASES)) {
-  test(`docs/reference/evidence.md: ${name}`, needsPrograms(...programs), () => {
+  test(`docs/verify.md: ${name}`, needsPrograms(...programs), () => {
     using copy = run.copy();
     const { status, stderr } = shell(copy, name);
     expect(status, stderr).toBe(0);

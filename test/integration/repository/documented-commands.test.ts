@@ -14,12 +14,12 @@ import {
 /** By the start of "PAGE: COMMAND". Each entry excuses exactly one command. */
 const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
   "needs an account at a cloud provider": [
-    "docs/guides/eks.md: aws eks create-access-entry",
-    "docs/guides/eks.md: aws eks update-kubeconfig",
-    "docs/guides/aks.md: az role assignment create",
-    "docs/guides/aks.md: az aks get-credentials",
-    "docs/guides/gke.md: gcloud projects add-iam-policy-binding",
-    "docs/guides/gke.md: gcloud container clusters get-credentials",
+    "docs/guides/managed.md: aws eks create-access-entry",
+    "docs/guides/managed.md: aws eks update-kubeconfig",
+    "docs/guides/managed.md: az role assignment create",
+    "docs/guides/managed.md: az aks get-credentials",
+    "docs/guides/managed.md: gcloud projects add-iam-policy-binding",
+    "docs/guides/managed.md: gcloud container clusters get-credentials",
     "docs/guides/backups.md: firedrill rehearse-backup --fetch 'gcloud",
   ],
   "starts the tests themselves": [
@@ -29,7 +29,7 @@ const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
   ],
   "needs the internet; .ci/full fleet builds the image with options for a mirror": [
     "docs/guides/fleet.md: docker build",
-    "docs/start/macos.md: docker build",
+    "docs/start/install.md: docker build",
   ],
   "needs CloudNativePG, Velero and Argo CD at once; the data suite runs its playbooks one by one": [
     "docs/guides/data.md: firedrill plan --target cluster:shop --out exercise.json shop.yaml",
@@ -72,5 +72,5 @@ test("no command hides in a block that is not marked as shell", () => {
 });
 
 test("a managed cluster's first report takes three commands", () => {
-  expect(readBlocks("docs/start/managed.md").flat()).toHaveLength(3);
+  expect(readBlocks("docs/guides/managed.md").flat()).toHaveLength(3);
 });

@@ -22,7 +22,7 @@ export const help: CommandHelp = {
     "journal refers to its ledger line, so a truncated ledger is detected too. An attempt " +
     "that is still open is reported, but isn't an error.\n\n" +
     "In a copy of a bucket, the files in ledgers/ are read as one. In a redacted pack, each " +
-    "redacted line is checked by its stated digest. See docs/reference/evidence.md.",
+    "redacted line is checked by its stated digest. See docs/verify.md.",
   options: [
     {
       flag: "reports",

@@ -165,8 +165,8 @@ test("a merged ledger is redacted line by line, so its source chains stay intact
   );
 });
 
-describe("docs/reference/evidence.md", () => {
-  const docs = fileURLToPath(new URL("../../../../docs/reference/evidence.md", import.meta.url));
+describe("docs/verify.md", () => {
+  const docs = fileURLToPath(new URL("../../../../docs/verify.md", import.meta.url));
   const blocks = [
     ...readFileSync(docs, "utf8").matchAll(/^```sh redacted=(\w+)\n([\s\S]*?)^```$/gm),
   ];

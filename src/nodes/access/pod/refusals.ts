@@ -86,6 +86,6 @@ export function startProblem(
   return createError(
     "TARGET_LACKS_CAPABILITY",
     say`Firedrill's pod on node "${node}" failed: ${why}`,
-    say`see the image and node requirements in docs/guides/nodes-by-pod.md`,
+    say`see the image and node requirements in docs/guides/managed.md`,
   );
 }

@@ -31,7 +31,7 @@ export const help: CommandHelp = {
     "start date in UTC.\n\n" +
     "--redact replaces these fields with salted digests: operator, host, target, address, " +
     "path, ticket and key. The redacted journals can still be verified against the original " +
-    "signature. See docs/reference/evidence.md.",
+    "signature. See docs/verify.md.",
   groups: {
     Period: ["quarter", "from", "to"],
     Redaction: ["redact", "redact-field", "redact-word", "salts"],

@@ -20,7 +20,7 @@ export const help: CommandHelp = {
     "you name one.",
   details:
     "It computes no averages or trend lines. --json prints an object for each run and " +
-    "objective; see docs/reference/history.md.\n\n" +
+    "objective; see docs/guides/history.md.\n\n" +
     "--openmetrics writes the latest state as gauges for node-exporter's textfile collector, " +
     "which needs a name ending in .prom. The file is replaced atomically.",
   groups: { Output: ["openmetrics"] },

@@ -64,8 +64,6 @@ export function packReadme(facts: PackFacts): string {
       : `\nNot in here:\n\n${leftOut.map(({ folder, why }) => `- ${escapeMarkdown(folder)}: ${escapeMarkdown(messageText(why))}\n`).join("")}`,
     "\nCheck it:\n\n```sh\nsha256sum -c --strict SHA256SUMS\nfiredrill report verify --key KEY.pub */\nfiredrill ledger verify .\n```\n\n",
     "Get the public key directly from its owner, not from this pack. To verify without Firedrill, see docs/verify.md in its documentation",
-    redacted
-      ? "; what redaction does, and what it cannot do: docs/reference/evidence.md.\n"
-      : ".\n",
+    redacted ? "; what redaction does, and what it cannot do: docs/verify.md.\n" : ".\n",
   ].join("");
 }

@@ -1,6 +1,6 @@
 // Redacts a hash-chained file (a journal or the ledger). Unaffected lines are kept verbatim. A
 // changed line is marked with the original's digest, so the chain can still be verified. See
-// docs/reference/evidence.md for the design and its limits.
+// docs/verify.md for the design and its limits.
 import type { RedactionMark } from "../../../../core/records/redaction-mark.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { isObject, type Json, parseJson } from "../../../../util/json.ts";

@@ -1,4 +1,4 @@
-// Makes redacted copies of run folders and the ledger. See docs/reference/evidence.md for the
+// Makes redacted copies of run folders and the ledger. See docs/verify.md for the
 // design and its limits.
 
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";

@@ -7,7 +7,7 @@ import type { IndexModel } from "./model.ts";
 
 /**
  * The index as JSON, one attempt per line for easy diffing. Documented in
- * docs/reference/history.md.
+ * docs/guides/history.md.
  */
 export function indexJson(model: IndexModel): string {
   const { asOf, generatedFrom, problems, histories, findings, coverage, leftBroken } = model;

@@ -43,7 +43,7 @@ export const help: CommandHelp = {
     "you had to do more than the runbook says, which fails the run.\n\n" +
     'Firedrill may ask whether the runbook was "enough", or whether a step that you replaced ' +
     '"works" or "fails" as written. "unsure", or no answer, makes the run inconclusive. See ' +
-    "docs/guides/following-a-runbook.md.",
+    "docs/guides/runbooks.md.",
   options: [
     ...PARTICIPANT_OPTIONS,
     {

@@ -513,9 +513,9 @@ test("a failed write leaves the previous review and its signature intact", async
   expect(failedChecks([knownKey("review", "review")])).toEqual([]);
 });
 
-test("the options in docs/reference/evidence.md exist, and openssl agrees on signature validity", async () => {
+test("the options in docs/verify.md exist, and openssl agrees on signature validity", async () => {
   const page = readFileSync(
-    fileURLToPath(new URL("../../../../../docs/reference/evidence.md", import.meta.url)),
+    fileURLToPath(new URL("../../../../../docs/verify.md", import.meta.url)),
     "utf8",
   );
   const lines = page.split("\n").filter((line) => line.startsWith("firedrill report review"));

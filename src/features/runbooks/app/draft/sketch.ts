@@ -15,7 +15,7 @@ export function sketchPlaybook(cwd: string, file: string, folder: string): Sketc
     throw createError(
       "USAGE",
       say`can't use the runbook "${file}": ${reason}`,
-      say`see docs/reference/runbook-format.md`,
+      say`see docs/guides/runbooks.md`,
     );
   }
   const { runbook } = read;
