@@ -63,7 +63,6 @@ export const applicationGroup: Group = {
       name: "a chart to a verdict",
       ours: "firedrill run --deploy",
       peer: "bash",
-      goal: 1.15,
       notes: ["the script holds each fault as long as Firedrill last did, and sends no request"],
     };
     return [await compare(what, ROUNDS, ours, peer, progress)];
@@ -85,7 +84,6 @@ export const applicationGrowthGroup: Group = {
       name: "a larger chart to a verdict",
       ours: "five workloads",
       peer: "two workloads",
-      goal: 1.5,
     };
     const [five, two] = [() => runSuite(cli, larger), () => runSuite(cli, CHART)];
     return [await compare(what, { warmUp: 0, kept: 1 }, five, two, progress)];

@@ -11,8 +11,6 @@ export interface Result {
   readonly peerMs: readonly number[];
   /** One ratio per round. */
   readonly ratios: readonly number[];
-  /** Largest acceptable median ratio; null if there is no goal. */
-  readonly goal: number | null;
   /** Notes on the method, where it is not obvious. */
   readonly notes: readonly string[];
   /** Other measurements, per round. */
@@ -44,7 +42,7 @@ export function measure(work: () => void): Point {
  * goes first.
  */
 export async function compare(
-  what: Pick<Result, "group" | "name" | "ours" | "peer"> & Partial<Pick<Result, "goal" | "notes">>,
+  what: Pick<Result, "group" | "name" | "ours" | "peer"> & Partial<Pick<Result, "notes">>,
   rounds: { readonly warmUp: number; readonly kept: number },
   runOurs: (round: number) => Point | Promise<Point>,
   runPeer: (round: number) => Point | Promise<Point>,
@@ -73,7 +71,6 @@ export async function compare(
   const peerMs = peers.map(({ ms }) => ms);
   return {
     ...what,
-    goal: what.goal ?? null,
     notes: what.notes ?? [],
     oursMs,
     peerMs,

@@ -74,15 +74,7 @@ export const databaseGroup: Group = {
             () =>
               void live.run("sh", "-ec", `${bare}; pg_ctl stop -D copy -m immediate; rm -rf copy`),
           );
-        results.push(
-          await compare(
-            { ...what, goal: sizeMb === SIZE_MB ? 1.5 : null },
-            ROUNDS,
-            ours,
-            theirs,
-            progress,
-          ),
-        );
+        results.push(await compare(what, ROUNDS, ours, theirs, progress));
       }
     }
     return results;

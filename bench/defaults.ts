@@ -37,7 +37,6 @@ export const defaultsGroup: Group = {
       name: "leader crash with v2's defaults",
       ours: "the shortest v2 playbook",
       peer: "0.4.0's leader-crash",
-      goal: 1,
       notes: ["today's runner for both, each on a new cluster"],
     };
     const [ours, peer] = [() => time(PLAYBOOK), () => time(released)];

@@ -9,8 +9,8 @@ const NAMESPACE = "bench";
 /** All pods start on one of these nodes and move to the other. */
 const PAIR = ["node-4", "node-5"] as const;
 const CASES = [
-  { pods: 20, maxUnavailable: 1, goal: 0.15, kept: 5 },
-  { pods: 60, maxUnavailable: 30, goal: 0.75, kept: 5 },
+  { pods: 20, maxUnavailable: 1, kept: 5 },
+  { pods: 60, maxUnavailable: 30, kept: 5 },
 ] as const;
 type Case = (typeof CASES)[number];
 
@@ -41,7 +41,7 @@ export const drainFewGroup: Group = {
 
 async function runCase(
   bed: Testbed,
-  { pods, maxUnavailable, goal, kept }: Case,
+  { pods, maxUnavailable, kept }: Case,
   progress: (line: string) => void,
   signal: AbortSignal,
 ): Promise<Result> {
@@ -65,7 +65,6 @@ async function runCase(
       name: `drain ${pods} pods, maxUnavailable ${maxUnavailable}`,
       ours: "kube.cordon and kube.drain",
       peer: "kubectl drain",
-      goal,
       notes: [
         bed.versions,
         "three API servers, two controller managers and schedulers, KWOK nodes, all on this machine",

@@ -65,7 +65,6 @@ export const drainManyGroup: Group = {
           name: "drain 50 nodes of 1,000 with 20,000 pods",
           ours: "kube.cordon and kube.drain, all nodes at once",
           peer: "kubectl drain --selector, which takes one node after the other",
-          goal: 0.5,
           notes: [
             bed.versions,
             "one API server, two controller managers and schedulers, KWOK nodes, all on this machine",

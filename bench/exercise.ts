@@ -84,7 +84,6 @@ export const exerciseGroup: Group = {
       name: "go to the fault",
       ours: "pod-kill on simulated nodes",
       peer: "its baseline plus 2 s",
-      goal: 1,
     };
     return [
       await compare(

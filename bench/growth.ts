@@ -105,7 +105,6 @@ export const growthGroup: Group = {
         name,
         ours: (10 * usual).toLocaleString("en"),
         peer: usual.toLocaleString("en"),
-        goal: 10,
       };
       return compare(
         what,

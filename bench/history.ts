@@ -150,9 +150,6 @@ export const historyGroup: Group = {
           name: `index over ${RUNS} runs`,
           ours: "report index",
           peer: "readFileSync, SHA-256 and JSON.parse of every run.json",
-          // The index skips parsing the parts it doesn't need, which offsets the cost of the ledger
-          // and both files.
-          goal: 1.5,
           notes: [
             `${Math.round(bytes / 1024 ** 2)} MiB of run.json in the page cache, a ledger of ${2 * RUNS} lines, limit ${LIMIT_MS} ms`,
           ],

@@ -64,7 +64,6 @@ export const livePageGroup: Group = {
       name: "event to page",
       ours: "the slowest event on ten pages",
       peer: "one second",
-      goal: 1,
     };
     return [await compare(what, { warmUp: 0, kept: 3 }, withPages, withoutPages, progress)];
   },

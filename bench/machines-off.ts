@@ -75,7 +75,6 @@ export const machinesOffGroup: Group = {
       name: "status of a silent cluster",
       ours: `its API and ${NODES.length} machines`,
       peer: "ssh to one of them",
-      goal: 1.5,
     };
     const ssh = (): Point =>
       measure(() => spawnSync("ssh", ["-F", sshConfig, "-o", "ConnectTimeout=10", "cp-1", "true"]));

@@ -146,7 +146,7 @@ export const observerGroup: Group = {
       rmSync(home, { recursive: true, force: true });
     }
     const peerMs = idle.map(({ etcd }) => etcd);
-    const row = (name: string, ours: string, oursMs: readonly number[], goal: number): Result => ({
+    const row = (name: string, ours: string, oursMs: readonly number[]): Result => ({
       group: "observer",
       name,
       ours,
@@ -154,7 +154,6 @@ export const observerGroup: Group = {
       oursMs,
       peerMs,
       ratios: oursMs.map((ms) => ms / percentile(peerMs, 0.5)),
-      goal,
       notes: ["ms of CPU a second, user and system, over 10 s of a hold"],
       also: { "supervisor, idle": idle.map(({ ours: ms }) => ms) },
     });
@@ -163,13 +162,11 @@ export const observerGroup: Group = {
         "measured cluster",
         "the members during a hold",
         held.map(({ etcd }) => etcd),
-        4.5,
       ),
       row(
         "observer",
         "runner, probes and supervisor",
         held.map(({ ours }) => ours),
-        2.7,
       ),
     ];
   },

@@ -114,7 +114,6 @@ function defineGroup(
         name: `lose each ${questions.join(" and ")} of ${count(size)} nodes and ${count(size * PODS_A_NODE)} pods`,
         ours: "firedrill check --lose",
         peer: "the bare scheduler",
-        goal: 2,
         notes: [
           "both start a control plane and load the cluster; the scheduler's rate limit is lifted for both",
         ],

@@ -28,7 +28,7 @@ export const processGroup: Group = {
     const group = "process";
     const empty = () => measure(node(["-e", "0"]));
     const start = await compare(
-      { group, name: "start", ours: "firedrill --help", peer: "node -e 0", goal: 2 },
+      { group, name: "start", ours: "firedrill --help", peer: "node -e 0" },
       ROUNDS,
       () => measure(node([bin, "--help"])),
       empty,
@@ -40,7 +40,6 @@ export const processGroup: Group = {
         name: "validate one playbook",
         ours: "firedrill validate",
         peer: "node -e 0",
-        goal: 4,
       },
       ROUNDS,
       () => measure(node([bin, "validate", "playbooks/leader-crash.yaml"])),

@@ -63,7 +63,6 @@ export const rebuildGroup: Group = {
       name: "rebuild",
       ours: "until the API serves",
       peer: "kind create cluster",
-      goal: 1.5,
     };
     return [await compare(what, { warmUp: 0, kept: 3 }, ours, peer, progress)];
   },

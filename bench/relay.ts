@@ -67,7 +67,6 @@ export const relayGroup: Group = {
             name: `${name} on kind`,
             ours: "through the relay",
             peer: `directly, plus one probe interval of ${EVERY_MS} ms`,
-            goal: 1,
             notes: [`95th percentile of ${REQUESTS} requests a round, with a local Docker daemon.`],
           },
           { warmUp: 1, kept: 7 },

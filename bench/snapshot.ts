@@ -65,7 +65,6 @@ export const snapshotGroup: Group = {
           name: `save ${(VALUES * VALUE_BYTES) / 1e6} MB`,
           ours: "snapshot.save, hashed and synced",
           peer: "etcdctl snapshot save",
-          goal: 1.1,
           notes: [`etcd ${tools.version}, one member with TLS that does nothing else`],
         },
         ROUNDS,

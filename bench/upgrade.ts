@@ -68,7 +68,6 @@ export const upgradeGroup: Group = {
       name: "an upgrade",
       ours: "application/upgrade",
       peer: "helm upgrade --wait",
-      goal: 1.25,
       notes: ["helm returns while the old pods still drain; the drill probes until they are gone"],
     };
     try {

@@ -4,6 +4,8 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { benchmarksPage } from "../bench/page.ts";
+import { readResults } from "../bench/saved.ts";
 import { loadRegistry } from "../src/app/registry.ts";
 import { allHelp } from "../src/cli/commands/index.ts";
 import { cliPage } from "../src/cli/docs-page.ts";
@@ -44,6 +46,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
     ["schema/suite.schema.json", `${JSON.stringify(suiteJsonSchema(), null, 2)}\n`],
     ["schema/config.schema.json", `${JSON.stringify(configJsonSchema(), null, 2)}\n`],
     ["charts/firedrill/values.schema.json", chartValuesSchema()],
+    ["bench/results/latest.md", benchmarksPage(readResults())],
     ["docs/explanation/trust.md", trustPage()],
     [`${GENERATED_DIR}/versions.md`, versionsPage(readText(`${GENERATED_DIR}/versions.md`) ?? "")],
     [`${GENERATED_DIR}/drills.md`, drillsPage(registry)],

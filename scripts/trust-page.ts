@@ -1,6 +1,7 @@
 // Generates docs/explanation/trust.md from the results of `npm run prove:… -- --keep`.
 import { readFileSync } from "node:fs";
-import { percentile, type Result } from "../bench/compare.ts";
+import { summarizeGoals } from "../bench/page.ts";
+import { readResults } from "../bench/saved.ts";
 import type { SavedProofResult } from "../prove/result.ts";
 
 interface Claim {
@@ -162,32 +163,6 @@ const CLAIMS: readonly Claim[] = [
   },
 ];
 
-/** Reasons for missed goals, keyed by benchmark name. */
-const LIMITS: Readonly<Record<string, string>> = {
-  "validate one playbook":
-    "Most of it is loading the definitions of all drills, checks and probes.",
-  "validate 1,000 playbooks":
-    "2 s: **missed**. Parsing the YAML with its positions takes about that long by itself.",
-  "member crash beside bash":
-    "The script's first write waits out etcdctl's 5 s, so the script holds its fault for 5 s and Firedrill for 3 s.",
-  "member crash beside bash, retrying its write after 300 ms":
-    "Both hold the fault for 3 s. Firedrill also sets up TLS and probes, verifies the undo, counts lost writes and writes a report.",
-  "member crash beside Chaos Toolkit": "It runs the same script, with the same 5 s.",
-};
-const SPEED_GROUPS = new Set([
-  "process",
-  "experiment",
-  "application",
-  "application-growth",
-  "relay",
-  "predict-small",
-  "predict-large",
-  "defaults",
-  "growth",
-  "observer",
-  "machines-off",
-]);
-
 const fileText = (path: string): string =>
   readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
 
@@ -212,22 +187,6 @@ function tableText([header = [], ...rows]: readonly (readonly string[])[]): stri
   return `${lines.join("\n")}\n\n`;
 }
 
-function speedRows(): string {
-  const { results } = JSON.parse(fileText("bench/results/latest.json")) as {
-    readonly results: readonly Result[];
-  };
-  const rows = results.filter(({ group }) => SPEED_GROUPS.has(group));
-  return rows
-    .map(({ name, ours, peer, oursMs, ratios, goal }) => {
-      const ratio = percentile(ratios, 0.5);
-      const verdict = goal === null ? "" : `${goal}: ${ratio <= goal ? "met" : "**missed**"}. `;
-      return `| ${name}: ${ours} against ${peer} | ${percentile(oursMs, 0.5).toFixed(0)} | ${ratio.toFixed(2)} | ${verdict}${LIMITS[name] ?? ""}`
-        .trim()
-        .concat(" |");
-    })
-    .join("\n");
-}
-
 export function trustPage(): string {
   const parts = CLAIMS.map(
     ({ results, title, how, notCovered }) =>
@@ -242,10 +201,6 @@ Each figure comes from one command in a checkout. They need \`etcd\` and \`etcdc
 ${parts.join("\n")}
 ## Speed
 
-\`npm run bench\` runs Firedrill and its peer in turn. These are medians; [the benchmarks](../../bench/results/latest.md) have more rows, ranges, dates and the machine. Rows of different days come from different machines, so compare their ratios, not their times.
-
-| what | ms | ratio | goal |
-|---|---|---|---|
-${speedRows()}
+[The speed goals](../../bench/results/latest.md): ${summarizeGoals(readResults())}.
 `;
 }
