@@ -127,19 +127,19 @@ describe("the guides", needs(missing), () => {
     );
   });
 
-  test("each provider's page grants the suite's roles to its user or group", async () => {
+  test("each provider's section grants the suite's roles to its user or group", async () => {
     await using desk = openDesk("shop");
     const engine = { "NAMESPACE/NAME": "front/web" };
     const expectGranted = (who: string) =>
       vi.waitFor(() => desk.shell(`kubectl auth can-i patch deployment/web -n front ${who}`), WAIT);
-    await desk.runLine("docs/guides/managed.md", "firedrill rbac", { values: engine });
+    await desk.runLine("docs/guides/managed.md", "--group firedrill", { values: engine });
     await expectGranted("--as ada --as-group firedrill");
-    await desk.runLine("docs/guides/managed.md", "firedrill rbac", {
+    await desk.runLine("docs/guides/managed.md", "--user EMAIL", {
       values: { ...engine, EMAIL: "ada@example.com" },
     });
     await expectGranted("--as ada@example.com");
     const group = "0d0a6c9e-5f2c-481b-9e00-7f3a9c000000";
-    await desk.runLine("docs/guides/managed.md", "firedrill rbac", {
+    await desk.runLine("docs/guides/managed.md", "--group GROUP_OBJECT_ID", {
       values: { ...engine, GROUP_OBJECT_ID: group },
     });
     await expectGranted(`--as ada --as-group ${group}`);
@@ -187,7 +187,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(
       `${TWO_PEOPLE}; firedrill target add prod --no-ssh --allowed-signers allowed_signers`,
     );
-    desk.cli.file("pod-kill.yaml", forProduction("pod-kill"));
+    desk.cli.file("pod-loss.yaml", forProduction("pod-kill"));
     await desk.runBlock("docs/guides/approvals.md", "firedrill plan");
     await desk.runBlock("docs/guides/approvals.md", "approve --show", desk.asAda);
     await Promise.all([
@@ -266,10 +266,7 @@ describe("the guides", needs(missing), () => {
       );
       await desk.shell("firedrill answer 2 go");
     };
-    await Promise.all([
-      desk.runLine("docs/start/exercise.md", "firedrill run", { code: 1 }),
-      steer(),
-    ]);
+    await Promise.all([desk.runLine("docs/start/exercise.md", "--step", { code: 1 }), steer()]);
     const { drills } = JSON.parse(
       readFileSync(join(folder(), "exercise.json"), "utf8"),
     ) as ExerciseRecord;

@@ -65,7 +65,10 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
     const pods = (): readonly string[] =>
       admin("-n", "cart", "get", "pods", "-o", "name").split("\n");
     const before = pods();
-    const output = await createAdministrator(cli).runBlock("docs/guides/managed.md", "target add");
+    const output = await createAdministrator(cli).runBlock(
+      "docs/guides/managed.md",
+      "target add staging",
+    );
     expect(output).toContain("firedrill plan --target cluster:staging pod-kill");
     expect(cli.record(), output).toMatchObject({
       outcome: "passed",
@@ -131,7 +134,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
   test("a kubelet is stopped through a pod", async () => {
     await using cli = tempCli();
     spreadPods();
-    await createAdministrator(cli).runBlock("docs/guides/managed.md", "target add", {
+    await createAdministrator(cli).runBlock("docs/guides/managed.md", "target inspect", {
       values: { front: "cart" },
     });
     expect(cli.record().steps[0]).toMatchObject({

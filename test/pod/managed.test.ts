@@ -42,7 +42,7 @@ test("suites/managed passes as one exercise", {
     "NAMESPACE/NAME": '""',
     staging: "disposable",
   };
-  await reader.runBlock("docs/guides/managed.md", "firedrill run", { values });
+  await reader.runBlock("docs/guides/managed.md", "firedrill run --plan", { values });
   expect(
     readFileSync(join(lab.cli.reports, "ledger.jsonl"), "utf8").match(/"outcome":"passed"/g),
   ).toHaveLength(7);

@@ -22,8 +22,8 @@ test(
       expect(await reader.runBlock("docs/guides/real-clusters.md", "target inspect")).toContain(
         planes[0],
       );
-      await reader.runBlock("docs/guides/real-clusters.md", "firedrill plan");
-      await reader.runLine("docs/guides/real-clusters.md", "firedrill run");
+      await reader.runBlock("docs/guides/real-clusters.md", "plan --target cluster:staging");
+      await reader.runLine("docs/guides/real-clusters.md", "run --target cluster:staging");
       const objectives = ["writes-back", "nothing-lost", "redundancy-back", "others-back"].map(
         (id) => ({ spec: { id }, verdict: "met" }),
       );

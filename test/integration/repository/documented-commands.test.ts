@@ -72,5 +72,5 @@ test("no command hides in a block that is not marked as shell", () => {
 });
 
 test("a managed cluster's first report takes three commands", () => {
-  expect(readBlocks("docs/guides/managed.md").flat()).toHaveLength(3);
+  expect(readBlocks("docs/guides/managed.md")[0]).toHaveLength(3);
 });
