@@ -1,4 +1,4 @@
-// Generates the tables at the top of docs/reference/versions.md. The rest of that page is prose.
+// Generates the tables of versions and of stability in docs/reference/versions.md.
 import {
   DOWNLOADS,
   HELM_VERSION,
@@ -9,6 +9,8 @@ import {
   NODE_JS,
   SUPPORTED,
 } from "../src/core/versions.ts";
+import { table } from "./markdown-table.ts";
+import { fillFullTables } from "./stability-tables.ts";
 
 const START = '<!-- The tables from here to "etcd" are generated from src/core/versions.ts. -->\n';
 const END = "\n## etcd\n";
@@ -19,11 +21,6 @@ const USED_BY: Readonly<Record<keyof typeof IMAGES, string>> = {
   volumeLedger: "the probe `volume-ledger`",
   serviceProbe: "the probe `service`",
 };
-
-function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
-  return [line(head), `|${"---|".repeat(head.length)}`, ...rows.map(line)].join("\n");
-}
 
 /** Replaces the generated part of the page. */
 export function versionsPage(page: string): string {
@@ -79,5 +76,5 @@ ${table(["Kubernetes", "image", "kind", "cgroups"], nodes)}
 Mirror these if your nodes can't reach their registries.
 
 ${table(["image", "used by"], images)}
-${page.slice(end)}`;
+${fillFullTables(page.slice(end))}`;
 }

@@ -6,6 +6,8 @@ export interface CommandEntry {
   readonly name: string;
   /** One line for lists of commands. */
   readonly summary: string;
+  /** Only Firedrill's own pods run it. Help and completion omit it, and the reference keeps it. */
+  readonly isInternal?: true;
   /** Imports the command's module. */
   readonly load: () => Promise<Command>;
 }

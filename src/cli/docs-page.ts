@@ -1,4 +1,6 @@
+import { STABILITY_PAGE } from "../core/stability.ts";
 import { type FullHelp, type OptionHelp, optionText } from "./command.ts";
+import { experimentalHelp } from "./experimental-help.ts";
 import { groupOptions } from "./option-groups.ts";
 
 /** docs/reference/cli.md */
@@ -30,6 +32,9 @@ function commandBlocks(help: FullHelp): readonly string[] {
       table([title, "Description", "Default"], options.map(optionRow)),
     ),
     ...(help.details === undefined ? [] : [help.details]),
+    ...experimentalHelp(help).map((text) =>
+      text.replace(STABILITY_PAGE, "[what was run on what](versions.md#what-was-run-on-what)."),
+    ),
     table(["Exit code", "Meaning"], exitCodes),
   ];
 }

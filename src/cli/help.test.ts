@@ -2,7 +2,7 @@ import { tmpdir } from "node:os";
 import { expect, test } from "vitest";
 import { invokeCli } from "../../test/support/run-cli.ts";
 import { featureCommands } from "../features/joined/commands.ts";
-import { commands, findCommand } from "./commands/index.ts";
+import { commands, findCommand, listedCommands } from "./commands/index.ts";
 import { groupOptions } from "./option-groups.ts";
 
 test("--help fits a screen of 80 by 24, and names every command or its group", async () => {
@@ -21,9 +21,18 @@ test("every command of a feature follows one that the core has", () => {
 test.each(["help", "--help"])("%s --all describes every command once", async (word) => {
   const { out } = await invokeCli(tmpdir(), word, "--all");
   expect(out.match(/(?<=^ {2})\S+( \S+)?(?= {2})/gm)?.toSorted()).toEqual(
-    commands.map(({ name }) => name).toSorted(),
+    listedCommands.map(({ name }) => name).toSorted(),
   );
 });
+
+test.each(["help --all", "fleet --help", "fleet dril"])(
+  "%s omits the commands of a fleet's pods",
+  async (line) => {
+    const { out, err } = await invokeCli(tmpdir(), ...line.split(" "));
+    expect(out + err).toContain("fleet ");
+    expect(out + err).not.toMatch(/fleet (fetch|drill)/);
+  },
+);
 
 test.each(commands)(
   "$name --help has two sentences, examples and grouped flags",

@@ -3,7 +3,8 @@ import { wrapColumns } from "../report/columns.ts";
 import { version } from "../util/version.ts";
 import { type FullHelp, HELP_OPTION, type OptionHelp, optionText } from "./command.ts";
 import type { CommandEntry } from "./command-entry.ts";
-import { commands, listSubcommands } from "./commands/index.ts";
+import { listedCommands, listSubcommands } from "./commands/index.ts";
+import { experimentalHelp } from "./experimental-help.ts";
 import { groupOptions } from "./option-groups.ts";
 
 /** Minimum text width, however narrow the terminal. */
@@ -33,7 +34,7 @@ const TOPICS = [
 ] as const;
 
 function findEntries(word: string): readonly CommandEntry[] {
-  return commands.filter(({ name }) => name.split(" ")[0] === word);
+  return listedCommands.filter(({ name }) => name.split(" ")[0] === word);
 }
 
 /** The two tables above also place the commands of features, which a build may lack. */
@@ -92,10 +93,9 @@ export function commandHelp(help: FullHelp, columns: number): string {
     ["Examples:", ...examples],
     hangingIndent("Usage: ", `firedrill ${help.name} ${help.usage}`.trim(), columns),
     ...groups.map(({ title, options }) => [`${title}:`, ...table(options.map(optionRow), columns)]),
-    ...(help.details?.split("\n\n") ?? []).map((paragraph) =>
+    ...[...(help.details?.split("\n\n") ?? []), ...experimentalHelp(help)].map((paragraph) =>
       hangingIndent("", paragraph, columns),
     ),
-
     [
       "Exit codes:",
       ...table(

@@ -18,6 +18,7 @@ import { emit, type Io } from "../io.ts";
 import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
 import { specFor } from "../target/target-spec.ts";
 import { type TargetRequest, useTarget } from "../target/use-target.ts";
+import { findExperimental } from "./experimental.ts";
 import { writePlanFile } from "./plan-file.ts";
 
 export interface PlanOptions {
@@ -39,6 +40,8 @@ export interface Planned {
   readonly facts: TargetFacts;
   readonly target: Pick<Target, "type" | "name" | "environment">;
   readonly needsApproval: boolean;
+  /** What the plan relies on that never ran on the real thing. */
+  readonly experimental: readonly string[];
   readonly exitCode: number;
 }
 
@@ -75,6 +78,7 @@ export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planne
       facts,
       target,
       needsApproval: needsApproval(target),
+      experimental: await findExperimental([playbook], target, io.interrupted),
       exitCode,
     };
   } finally {

@@ -137,7 +137,8 @@ const CORE_COMMANDS: readonly CommandEntry[] = [
   {
     name: "completion",
     summary: "print a completion script for bash, zsh or fish",
-    load: async () => (await import("./completion.ts")).completionCommand(allHelp),
+    load: async () =>
+      (await import("./completion.ts")).completionCommand(() => allHelp(listedCommands)),
   },
 ];
 
@@ -145,6 +146,10 @@ export const commands: readonly CommandEntry[] = CORE_COMMANDS.flatMap((entry) =
   entry,
   ...featureCommands.filter(({ after }) => after === entry.name),
 ]);
+
+export const listedCommands: readonly CommandEntry[] = commands.filter(
+  ({ isInternal }) => isInternal !== true,
+);
 
 /** Group names, which are the first words of two-word commands. */
 export const groups: readonly string[] = [
@@ -154,7 +159,7 @@ export const groups: readonly string[] = [
 ];
 
 export function listSubcommands(group: string): readonly CommandEntry[] {
-  return commands.filter(({ name }) => name.startsWith(`${group} `));
+  return listedCommands.filter(({ name }) => name.startsWith(`${group} `));
 }
 
 /** Splits a command line into the command name, including any subcommand, and its arguments. */
@@ -168,9 +173,9 @@ export function splitCommand(argv: readonly string[]): {
   return { name: first, args: argv.slice(1) };
 }
 
-/** Loads every command, for docs and completion. */
-export function allHelp(): Promise<readonly FullHelp[]> {
-  return Promise.all(commands.map(async ({ name }) => (await findCommand(name)).help));
+/** Loads the commands, for docs and completion. */
+export function allHelp(entries: readonly CommandEntry[] = commands): Promise<readonly FullHelp[]> {
+  return Promise.all(entries.map(async ({ name }) => (await findCommand(name)).help));
 }
 
 export async function findCommand(name: string): Promise<Command & { readonly help: FullHelp }> {
@@ -195,7 +200,7 @@ export async function findCommand(name: string): Promise<Command & { readonly he
   }
   const near = suggestFullName(
     name,
-    commands.map((candidate) => candidate.name),
+    listedCommands.map((candidate) => candidate.name),
   );
   throw createError(
     "USAGE",

@@ -1,6 +1,7 @@
 import type { Io } from "../../app/io.ts";
 import type { Planned } from "../../app/plan/plan.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { experimentalNotice } from "../../core/stability.ts";
 import { renderPlan } from "../../report/plan-text.ts";
 import { targetText } from "../../targets/index.ts";
 import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
@@ -30,7 +31,7 @@ export function printPlan(
         : nextAfterRefusal(options.file);
     io.stdout.write(
       renderPlan(plan, digest, findings, facts, options.verbose === true) +
-        next.map((line) => `${line}\n`).join(""),
+        [...experimentalNotice(planned.experimental), ...next].map((line) => `${line}\n`).join(""),
     );
   }
 }

@@ -1,6 +1,7 @@
 // Plans a suite, or several playbooks, as one exercise.
 
 import { emit, type Io } from "../../../app/io.ts";
+import { findExperimental } from "../../../app/plan/experimental.ts";
 import { savePlanFile } from "../../../app/plan/plan-file.ts";
 import type { SuiteRequest } from "../../../app/plan/suite-request.ts";
 import { fitToTarget } from "../../../app/playbooks/load-playbooks.ts";
@@ -25,6 +26,8 @@ export interface PlannedExercise {
   /** Refusals that may no longer apply at run time, such as a change freeze. */
   readonly notNow: readonly string[];
   readonly needsApproval: boolean;
+  /** What the plan relies on that never ran on the real thing. */
+  readonly experimental: readonly string[];
   readonly exitCode: number;
 }
 
@@ -102,5 +105,12 @@ export async function planExercise(io: Io, options: SuiteRequest): Promise<Plann
   if (out !== undefined && exercise.drills.length > 0)
     savePlanFile(io, out, { firedrill: "exercise-plan/v1", digest, exercise });
   const exitCode = exercise.leftOut.length + notNow.length === 0 ? EXIT.passed : EXIT.refused;
-  return { exercise, digest, notNow, needsApproval: target.approvers !== undefined, exitCode };
+  return {
+    exercise,
+    digest,
+    notNow,
+    needsApproval: target.approvers !== undefined,
+    experimental: await findExperimental(playbooks, target, io.interrupted),
+    exitCode,
+  };
 }

@@ -1,5 +1,6 @@
 import type { Io } from "../../../app/io.ts";
 import { noApproverNote, type PlanPrinting } from "../../../cli/print/plan.ts";
+import { experimentalNotice } from "../../../core/stability.ts";
 import { oneLine } from "../../../report/html/escape.ts";
 import { targetText } from "../../../targets/index.ts";
 import { messageJson } from "../../../text/say.ts";
@@ -15,6 +16,7 @@ export function printExercisePlan(io: Io, planned: PlannedExercise, options: Pla
       ...notNow.map(
         (why) => `REFUSES right now, and is checked again before each drill: ${oneLine(why)}`,
       ),
+      ...experimentalNotice(planned.experimental),
       ...nextSteps(planned, options),
     ];
     io.stdout.write(

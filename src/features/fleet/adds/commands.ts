@@ -17,12 +17,14 @@ export const commands: readonly AddedCommand[] = [
     name: "fleet fetch",
     after: "ledger merge",
     summary: "in a wave's pod: fetch one cluster's credentials and the playbooks",
+    isInternal: true,
     load: () => import("../cli/commands/fetch.ts"),
   },
   {
     name: "fleet drill",
     after: "ledger merge",
     summary: "in a wave's pod: drill that cluster",
+    isInternal: true,
     load: () => import("../cli/commands/drill.ts"),
   },
 ];
