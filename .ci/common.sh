@@ -28,6 +28,7 @@ install_programs() {
 	install_missing bwrap:bubblewrap cc:build-essential chromium curl jq openssl pgbackrest \
 		pg_createcluster:postgresql lsof ps:procps python3 shellcheck ssh-keygen:openssh-client \
 		xmllint:libxml2-utils xz:xz-utils zstd ip:iproute2 iptables nft:nftables
+	python3 -c 'import ensurepip' 2>/dev/null || install_missing python3-venv
 	test/bed/up binaries
 }
 
