@@ -42,13 +42,13 @@ export const processGroup: Group = {
         peer: "node -e 0",
       },
       ROUNDS,
-      () => measure(node([bin, "validate", "playbooks/leader-crash.yaml"])),
+      () => measure(node([bin, "validate", "playbooks/etcd/leader-crash.yaml"])),
       empty,
       progress,
     );
     const many = mkdtempSync(join(tmpdir(), "firedrill-bench-"));
     for (let index = 0; index < 1000; index++)
-      copyFileSync(join(root, "playbooks/leader-crash.yaml"), join(many, `${index}.yaml`));
+      copyFileSync(join(root, "playbooks/etcd/leader-crash.yaml"), join(many, `${index}.yaml`));
     const parseAll = `for (const name of fs.readdirSync(process.argv[1])) require("yaml").parse(fs.readFileSync(path.join(process.argv[1], name), "utf8"))`;
     const validateMany = await compare(
       {

@@ -26,4 +26,4 @@ spec:
           args:
             - |
               firedrill recover --target cluster:shop
-              exec firedrill run --retry --target cluster:shop pod-kill
+              exec firedrill run --retry --target cluster:shop workloads/pod-loss

@@ -19,4 +19,4 @@ spec:
     - name: recover
       script: firedrill recover --target cluster:shop
     - name: drill
-      script: firedrill run --retry --target cluster:shop pod-kill
+      script: firedrill run --retry --target cluster:shop workloads/pod-loss

@@ -1,4 +1,4 @@
-// Measures the regression gate's two error rates on real runs of leader-crash. With --count 0, it
+// Measures the regression gate's two error rates on real runs of etcd/leader-crash. With --count 0, it
 // judges the stored runs again.
 import { writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
@@ -20,7 +20,7 @@ async function drill(electionMs: number): Promise<MeasuredRun> {
   await using cli = tempCli();
   const up = await cli.run(["up", "--name", "lab", `--etcd-arg=--election-timeout=${electionMs}`]);
   if (up.code !== 0) throw new Error(up.stderr);
-  await cli.run(["run", "--target", "local:lab", "leader-crash"]);
+  await cli.run(["run", "--target", "local:lab", "etcd/leader-crash"]);
   const { hasPassed, readings } = toGateRun(cli.record());
   return { electionMs, load: Number(loadavg()[0]?.toFixed(1)), hasPassed, readings };
 }

@@ -49,7 +49,7 @@ clusters:
 playbooks:
   # Playbooks and suites: shipped ones by name, or files of one of the sources below.
   run: []
-  # { hold: 20s } for each playbook with that parameter; { pod-kill: { namespace: shop } } for one.
+  # { hold: 20s } for each playbook with that parameter; { workloads/pod-loss: { namespace: shop } } for one.
   set: {}
   # configMap: drills
   # git: { url: "https://git.example.org/sre/drills.git", ref: main, path: weekly, secret: git-login }

@@ -10,10 +10,10 @@ spec:
   playbooks:
     # Pods don't move back, and losing an empty node shows nothing. So the zone that you name comes first:
     # later drills pick a node that still has watched pods.
-    - ../managed/zone-cut-off.yaml
-    - ../managed/worker-lost.yaml
-    - ../managed/volume-node-lost.yaml
+    - ../managed/zone-partition.yaml
+    - ../managed/worker-partition.yaml
+    - ../managed/volume-node-partition.yaml
     - ../outages/jetstack-2019.yaml
-    - ../coredns-outage.yaml
-    - ../node-drain.yaml
+    - ../network/dns-outage.yaml
+    - ../nodes/node-drain.yaml
     - ../dependencies/registry-outage.yaml

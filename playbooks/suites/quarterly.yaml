@@ -11,19 +11,19 @@ metadata:
 spec:
   playbooks:
     - weekly.yaml
-    - ../control-plane/apiserver-stopped.yaml
-    - ../control-plane/apiserver-frozen.yaml
-    - ../apiserver-all-lost.yaml
-    - ../control-plane/etcd-leader-stopped.yaml
-    - ../control-plane/etcd-leader-frozen.yaml
+    - ../static-pods/apiserver-stop.yaml
+    - ../static-pods/apiserver-freeze.yaml
+    - ../control-plane/api-outage.yaml
+    - ../static-pods/etcd-leader-stop.yaml
+    - ../static-pods/etcd-leader-freeze.yaml
     - ../disks/disk-slow.yaml
-    - ../control-plane/etcd-quorum-lost.yaml
-    - ../network/network-partition.yaml
-    - ../network/workers-cut-off.yaml
+    - ../static-pods/quorum-loss.yaml
+    - ../network/leader-partition.yaml
+    - ../network/all-workers-partition.yaml
     - ../nodes/kubelet-stop.yaml
-    - ../nodes/node-lost.yaml
-    - ../nodes/worker-poweroff.yaml
+    - ../nodes/node-freeze.yaml
+    - ../nodes/power-loss.yaml
     - ../nodes/node-reboot.yaml
-    - ../control-plane/control-plane-node-lost.yaml
+    - ../control-plane/node-loss.yaml
     - ../maintenance/certificate-renewal.yaml
-    - ../control-plane-restore.yaml
+    - ../control-plane/restore.yaml

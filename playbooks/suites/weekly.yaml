@@ -10,10 +10,10 @@ metadata:
 spec:
   playbooks:
     - ../maintenance/backup-and-certificates.yaml
-    - ../nodes/container-kill.yaml
-    - ../control-plane/apiserver-crashed.yaml
-    - ../control-plane/etcd-leader-crashed.yaml
-    - ../controller-manager-failover.yaml
-    - ../scheduler-failover.yaml
-    - ../coredns-outage.yaml
-    - ../node-drain.yaml
+    - ../workloads/container-crash.yaml
+    - ../static-pods/apiserver-crash.yaml
+    - ../static-pods/etcd-leader-crash.yaml
+    - ../control-plane/controller-manager-crash.yaml
+    - ../control-plane/scheduler-crash.yaml
+    - ../network/dns-outage.yaml
+    - ../nodes/node-drain.yaml

@@ -29,7 +29,7 @@ export const ETCD_PAIRS: readonly RealPair<null>[] = [
     },
   },
   {
-    playbook: "leader-crash",
+    playbook: "etcd/leader-crash",
     weakness:
       "The election timeout was raised to 5 s. The source proposes that setting, and reports no outage",
     source: "sensu/sensu-go/issues/4368",

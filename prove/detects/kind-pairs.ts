@@ -9,7 +9,7 @@ const SECRET = { apiVersion: "v1", kind: "Secret", metadata: { name: "login" } }
 
 export const KIND_PAIRS: readonly RealPair<Shop>[] = [
   {
-    playbook: "managed/worker-lost",
+    playbook: "managed/worker-partition",
     weakness: "A StatefulSet's only pod is on the lost node",
     source: "kubernetes/kubernetes/issues/54368",
     set: SHORT_LOSS,
@@ -26,7 +26,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
     },
   },
   {
-    playbook: "node-drain",
+    playbook: "nodes/node-drain",
     weakness: "A pod is bound to the drained node: here by a selector, in the source by its volume",
     source: "redpanda-data/redpanda/issues/10409",
     set: ["rto=30s"],
@@ -44,7 +44,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
     },
   },
   {
-    playbook: "pod-kill",
+    playbook: "workloads/pod-loss",
     weakness: "A Secret that the pod needs to start was deleted",
     source: "elastic/cloud-on-k8s/issues/545",
     objective: "pod-back",
@@ -56,7 +56,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
     },
   },
   {
-    playbook: "apiserver-all-lost",
+    playbook: "control-plane/api-outage",
     weakness: "The liveness probe fails without the API",
     source: "cloudnativelabs/kube-router/issues/912",
     says: /-\w+ restarted/,
@@ -72,7 +72,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
     },
   },
   {
-    playbook: "managed/worker-lost",
+    playbook: "managed/worker-partition",
     weakness: "A Deployment tolerates every taint, so its pod never leaves",
     source: "deckhouse/deckhouse/issues/6941",
     set: SHORT_LOSS,
@@ -99,7 +99,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
   },
   // This one comes last, because it leaves the cluster without DNS.
   {
-    playbook: "coredns-outage",
+    playbook: "network/dns-outage",
     weakness: "The Corefile is invalid, which shows only at the next start",
     source: "coredns/coredns/issues/2339",
     objective: "dns-back",

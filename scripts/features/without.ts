@@ -1,5 +1,5 @@
 // Shows that the core stands alone: deletes features from a copy of the source, type-checks and
-// builds it, and runs leader-crash with that build.
+// builds it, and runs etcd/leader-crash with that build.
 //   node scripts/features/without.ts [--types-only] [FEATURE...]
 // It deletes the named features and those that need them, or all. Never ship such a build: it would
 // judge a stored run without its features' checkers.
@@ -58,7 +58,8 @@ function checkCopy(copy: string): boolean {
   if (values["types-only"] === true) return true;
   // The shipped limit is for an idle machine.
   return (
-    run("scripts/prepare.js") && run("bin/firedrill.js", "run", "--set", "rto=30s", "leader-crash")
+    run("scripts/prepare.js") &&
+    run("bin/firedrill.js", "run", "--set", "rto=30s", "etcd/leader-crash")
   );
 }
 

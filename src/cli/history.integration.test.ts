@@ -171,7 +171,9 @@ describe("report index", () => {
     expect((await run(index, "--ledger", "fleet.jsonl")).out).toBe(
       "reports/index.html: 2 runs, 2 attempts in the ledger\n",
     );
-    const never = fileURLToPath(new URL("../../playbooks/etcd-partition.yaml", import.meta.url));
+    const never = fileURLToPath(
+      new URL("../../playbooks/etcd/leader-partition.yaml", import.meta.url),
+    );
     const json = (await run(index, "--json", "--playbooks", never)).out;
     expect(JSON.parse(json)).toMatchObject({
       playbooks: [{ name: "etcd-partition", attempts: 0, overdue: true }, {}, {}],

@@ -4,11 +4,12 @@ import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { Problem } from "../core/playbook.ts";
 import { onCode, orUnknown } from "../util/attempt.ts";
-import { didYouMean, suggestFullName } from "../util/did-you-mean.ts";
+import { didYouMean } from "../util/did-you-mean.ts";
 import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
-import { currentName, MOVED, OLD_FOLDER } from "./moved.ts";
+import { resolveFormerPath } from "./former-paths.ts";
+import { currentName } from "./moved.ts";
 import { unreadableProblem } from "./problem.ts";
-import { shippedNames } from "./shipped.ts";
+import { shippedNames, suggestShipped } from "./shipped.ts";
 import { defaultFile, VARIANTS } from "./variants.ts";
 
 export interface PlaybookFile {
@@ -35,7 +36,7 @@ export interface Found {
   readonly variants?: { readonly name: string; readonly files: ReadonlyMap<string, PlaybookFile> };
 }
 
-/** A name without an extension, as `firedrill list` prints it: leader-crash, nodes/node-lost. */
+/** A name without an extension, as `firedrill list` prints it: etcd/leader-crash, nodes/node-freeze. */
 const NAME = /^[a-z0-9][a-z0-9-]*(\/[a-z0-9][a-z0-9-]*)*$/i;
 
 /** Locations searched for a user's playbook by name. */
@@ -77,6 +78,8 @@ async function searchPlaybooks(
   const stats = isElsewhere ? undefined : await stat(path).catch(ifAbsent);
   signal.throwIfAborted();
   if (stats?.isDirectory() === true) {
+    const moved = await findMoved({ file, path }, base);
+    if (moved !== null) return moved;
     const inside = await globFiles("**/*.{yaml,yml}", path, signal);
     if (inside.length > 0)
       return toListing(
@@ -85,7 +88,7 @@ async function searchPlaybooks(
         ),
       );
   } else if (stats !== undefined) return found([relabelShipped({ file, path }, base)]);
-  const named = (await findByName(name, base)) ?? (await findMoved({ file, path }, base, signal));
+  const named = (await findByName(name, base)) ?? (await findMoved({ file, path }, base));
   if (named !== null) return named;
   if (stats !== undefined)
     return unreadableProblem(
@@ -130,10 +133,12 @@ async function findByName(name: string, base: Base): Promise<Found | null> {
     const path = resolve(base.folder, `${folder}${name}${ending}`);
     if ((await stat(path).catch(ifAbsent))?.isFile() !== true) continue;
     const same = shipped !== null && (await realpath(path)) === (await realpath(shipped.path));
+    // In a checkout, playbooks/ holds the shipped ones.
+    if (same) break;
     const note =
-      shipped === null || same
+      shipped === null
         ? null
-        : `using your ${file} for "${name}"; the built-in playbook is ${SHIPPED_PREFIX}${name}`;
+        : `using your ${file} for "${name}"; the built-in playbook is ${SHIPPED_PREFIX}${currentName(name)}`;
     return { files: [{ file, path }], note };
   }
   return shipped === null ? null : foundShipped(name, base.shipped);
@@ -153,28 +158,19 @@ function foundShipped(name: string, folder: string): Found {
   };
 }
 
-/** Resolves a path to the installation's former kind/ folder, or to a file or pattern in it. */
-async function findMoved(
-  { file, path }: PlaybookFile,
-  base: Base,
-  signal: AbortSignal,
-): Promise<Found | null> {
-  const parts = path.split(sep);
-  const at = parts.lastIndexOf(OLD_FOLDER);
-  if (base.shipped === null || at < 0) return null;
-  const parent = parts.slice(0, at).join(sep);
-  if ((await realpath(parent).catch(ifAbsent)) !== (await realpath(base.shipped))) return null;
-  const rest = parts.slice(at + 1).join("/");
-  const matches = await globFiles(`*/${rest || "*"}`, parent, signal);
-  const files = MOVED.map((name) => `${name}.yaml`)
-    .filter((each) => matches.includes(each))
-    .map((each) =>
-      relabelShipped(
-        { file: join(file, relative(path, parent), each), path: join(parent, each) },
-        base,
-      ),
-    );
-  return files.length === 0 ? null : found(files);
+async function findMoved({ file, path }: PlaybookFile, base: Base): Promise<Found | null> {
+  const former = base.shipped === null ? null : await resolveFormerPath(path, base.shipped);
+  if (former === null) return null;
+  const { root, names, leftOut, isListing } = former;
+  const folder = join(file, relative(path, root));
+  const files = names.map((name) =>
+    relabelShipped({ file: join(folder, `${name}.yaml`), path: join(root, `${name}.yaml`) }, base),
+  );
+  const note =
+    leftOut.length === 0
+      ? null
+      : `"${file}" selects the same playbooks as in Firedrill 0.5; to add those that moved there, name them: ${leftOut.join(" ")}`;
+  return { files, note, isListing };
 }
 
 function found(files: readonly PlaybookFile[]): Found {
@@ -210,12 +206,12 @@ async function hintFor(
   const near = didYouMean(basename(name), (await orUnknown(readdir(dirname(path)))) ?? []);
   if (near !== undefined) return `did you mean "${join(dirname(file), near)}"?`;
   if (shipped === null) return "check the path";
-  const names = [...(await shippedNames(shipped)), ...VARIANTS.keys()];
-  // Also recognize paths as in a checkout: "playbooks/leader-crash.yaml".
-  const plain = currentName(name.replace(/^(\.\/)?(playbooks\/)?/, "").replace(/\.ya?ml$/, ""));
-  const known = names.includes(plain)
-    ? plain
-    : (names.find((each) => basename(each) === plain) ?? suggestFullName(plain, names));
+  const names = await shippedNames(shipped);
+  // Also recognize paths as in a checkout: "playbooks/etcd/leader-crash.yaml".
+  const known = suggestShipped(
+    name.replace(/^(\.\/)?(playbooks\/)?/, "").replace(/\.ya?ml$/, ""),
+    names,
+  );
   return known === undefined
     ? "check the path, or see: firedrill list"
     : `did you mean "${known}", which comes with Firedrill?`;

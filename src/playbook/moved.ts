@@ -1,46 +1,110 @@
-// Shipped playbooks that were released in the folder kind/. They kept their metadata.name, which is
-// what history, findings and metrics go by.
+// The names under which shipped playbooks were released. A playbook that moves keeps its
+// metadata.name, the stored name, which is what history, findings and metrics go by.
 import { basename } from "node:path";
 
-export const OLD_FOLDER = "kind";
+/** By current name, the latest first. The folder kind/ was split up before 0.4. */
+export const FORMER_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
+  Object.entries({
+    "control-plane/api-outage": ["apiserver-all-lost"],
+    "control-plane/api-overload": ["api-overload"],
+    "control-plane/apiserver-crash": ["apiserver-kill"],
+    "control-plane/apiserver-freeze": ["apiserver-pause"],
+    "control-plane/controller-manager-crash": ["controller-manager-failover"],
+    "control-plane/node-loss": [
+      "control-plane/control-plane-node-lost",
+      "kind/control-plane-node-lost",
+    ],
+    "control-plane/quorum-loss": ["api-quorum-loss"],
+    "control-plane/quota-full": ["api-nospace"],
+    "control-plane/restore": ["control-plane-restore"],
+    "control-plane/scheduler-crash": ["scheduler-failover"],
+    "control-plane/server-crash": ["server-lost"],
+    "custom/command": ["command"],
+    "custom/manual": ["manual"],
+    "custom/node-command": ["nodes/node-command", "kind/node-command"],
+    "data/cluster-rebuild": ["cluster-rebuild"],
+    "data/etcd-restore": ["backup-rehearsal"],
+    "etcd/compact": ["etcd-compact"],
+    "etcd/defrag": ["etcd-defrag"],
+    "etcd/demo": ["demo"],
+    "etcd/follower-crash": ["etcd-member-crash"],
+    "etcd/force-new-cluster": ["etcd-force-new-cluster"],
+    "etcd/leader-crash": ["leader-crash"],
+    "etcd/leader-freeze": ["etcd-member-pause"],
+    "etcd/leader-move": ["etcd-leader-move"],
+    "etcd/leader-partition": ["etcd-partition"],
+    "etcd/leader-stop": ["etcd-member-stop"],
+    "etcd/majority-stop": ["quorum-lost-and-back"],
+    "etcd/member-corruption": ["etcd-corrupt-member"],
+    "etcd/member-loss": ["etcd-member-replace"],
+    "etcd/quorum-loss": ["etcd-quorum-loss"],
+    "etcd/quota-full": ["etcd-nospace"],
+    "etcd/slow-network": ["etcd-delay"],
+    "etcd/snapshot": ["etcd-snapshot"],
+    "etcd/snapshot-restore": ["etcd-snapshot-restore"],
+    "etcd/total-loss": ["total-loss-restore"],
+    "maintenance/backup-and-certificates": ["kind/backup-and-certificates"],
+    "maintenance/certificate-renewal": ["kind/certificate-renewal"],
+    "maintenance/upgrade-rehearsal": ["kind/upgrade-rehearsal"],
+    "managed/volume-node-partition": ["managed/volume-node-lost"],
+    "managed/worker-partition": ["managed/worker-lost"],
+    "managed/zone-partition": ["managed/zone-cut-off"],
+    "monitoring/alarm-delivery": ["alarm-reaches-somebody"],
+    "monitoring/etcd-metrics": ["metrics-after-crash"],
+    "network/all-workers-partition": ["network/workers-cut-off", "kind/workers-cut-off"],
+    "network/control-plane-partition": [
+      "network/control-planes-apart",
+      "kind/control-planes-apart",
+    ],
+    "network/dns-outage": ["coredns-outage"],
+    "network/leader-partition": ["network/network-partition", "kind/network-partition"],
+    "network/network-service-restart": ["kind/network-service-restart"],
+    "nodes/cold-start": ["kind/cold-start"],
+    "nodes/kubelet-stop": ["kind/kubelet-stop"],
+    "nodes/node-drain": ["node-drain"],
+    "nodes/node-freeze": ["nodes/node-lost", "kind/node-lost"],
+    "nodes/node-loss": ["node-offline"],
+    "nodes/node-reboot": ["kind/node-reboot"],
+    "nodes/power-loss": ["nodes/worker-poweroff", "kind/worker-poweroff"],
+    "nodes/volume-node-loss": ["nodes/node-lost-with-volumes", "kind/node-lost-with-volumes"],
+    "nodes/zone-loss": ["nodes/zone-lost", "kind/zone-lost"],
+    "static-pods/apiserver-crash": ["control-plane/apiserver-crashed", "kind/apiserver-crashed"],
+    "static-pods/apiserver-freeze": ["control-plane/apiserver-frozen", "kind/apiserver-frozen"],
+    "static-pods/apiserver-stop": ["control-plane/apiserver-stopped", "kind/apiserver-stopped"],
+    "static-pods/etcd-leader-crash": [
+      "control-plane/etcd-leader-crashed",
+      "kind/etcd-leader-crashed",
+    ],
+    "static-pods/etcd-leader-freeze": [
+      "control-plane/etcd-leader-frozen",
+      "kind/etcd-leader-frozen",
+    ],
+    "static-pods/etcd-leader-stop": [
+      "control-plane/etcd-leader-stopped",
+      "kind/etcd-leader-stopped",
+    ],
+    "static-pods/quorum-loss": ["control-plane/etcd-quorum-lost", "kind/etcd-quorum-lost"],
+    "workloads/container-crash": ["nodes/container-kill", "kind/container-kill"],
+    "workloads/pod-loss": ["pod-kill"],
+  }),
+);
 
-const NEW_FOLDERS = {
-  "control-plane": [
-    "apiserver-crashed",
-    "apiserver-frozen",
-    "apiserver-stopped",
-    "control-plane-node-lost",
-    "etcd-leader-crashed",
-    "etcd-leader-frozen",
-    "etcd-leader-stopped",
-    "etcd-quorum-lost",
-  ],
-  maintenance: ["backup-and-certificates", "certificate-renewal", "upgrade-rehearsal"],
-  network: [
-    "control-planes-apart",
-    "network-partition",
-    "network-service-restart",
-    "workers-cut-off",
-  ],
-  nodes: [
-    "cold-start",
-    "container-kill",
-    "kubelet-stop",
-    "node-command",
-    "node-lost",
-    "node-lost-with-volumes",
-    "node-reboot",
-    "worker-poweroff",
-    "zone-lost",
-  ],
-};
-
-/** Current names, in the order in which the old folder ran them. */
-export const MOVED: readonly string[] = Object.entries(NEW_FOLDERS)
-  .flatMap(([folder, names]) => names.map((name) => `${folder}/${name}`))
-  .toSorted((a, b) => (`${basename(a)}.yaml` < `${basename(b)}.yaml` ? -1 : 1));
-
-/** Turns kind/node-lost into nodes/node-lost, and leaves other names alone. */
+/** Turns kind/node-lost into nodes/node-freeze, and leaves other names alone. */
 export function currentName(name: string): string {
-  return MOVED.find((moved) => name === `${OLD_FOLDER}/${basename(moved)}`) ?? name;
+  return [...FORMER_NAMES].find(([, former]) => former.includes(name))?.[0] ?? name;
+}
+
+/** The name that a playbook had in 0.4 and 0.5. */
+export function releasedName(name: string): string {
+  return FORMER_NAMES.get(name)?.find((former) => !former.startsWith("kind/")) ?? name;
+}
+
+/** Turns AREA/NAME into its metadata.name, and leaves a metadata.name alone. */
+export function storedName(name: string): string {
+  return basename(releasedName(name));
+}
+
+/** Turns the key AREA/NAME.parameter of --set into one with the stored name. */
+export function storedKey(key: string): string {
+  return key.replace(/^[^.]+(?=\.)/, storedName);
 }

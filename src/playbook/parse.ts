@@ -17,6 +17,7 @@ import { checkSchema, describe, type Judge } from "./judge.ts";
 import { locateFinding, makeProblem } from "./locate-finding.ts";
 import { readLifelines, readObjectives, readProbes, readSentinel } from "./measuring.ts";
 import { readMethod } from "./method.ts";
+import { storedKey } from "./moved.ts";
 import { findForeignFile, findUnrelatedFile } from "./other-yaml.ts";
 import { readParameters } from "./parameters.ts";
 import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";
@@ -173,9 +174,12 @@ function overridesFor(tree: Tree, set: ParseOptions["set"]): ParseOptions["set"]
   const bare = plainValue(tree, null, () => undefined, new Set());
   const prefix = `${String(ownField(ownField(bare, "metadata"), "name"))}.`;
   const own = entries
-    .filter(([key]) => key.startsWith(prefix))
-    .map(([key, value]) => [key.slice(prefix.length), value] as const);
-  return Object.fromEntries([...entries.filter(([key]) => !key.startsWith(prefix)), ...own]);
+    .filter(([key]) => storedKey(key).startsWith(prefix))
+    .map(([key, value]) => [storedKey(key).slice(prefix.length), value] as const);
+  return Object.fromEntries([
+    ...entries.filter(([key]) => !storedKey(key).startsWith(prefix)),
+    ...own,
+  ]);
 }
 
 /** Whether nothing is broken, checked or sampled. */

@@ -1,31 +1,33 @@
 /**
  * What `firedrill list` shows first: by topic, a shipped playbook and the question that it answers.
+ * A name with variants is shown as the first of its playbooks that fits the target.
  */
 export const QUESTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "Workloads and nodes": {
-    "pod-kill": "Is a killed pod replaced in time?",
-    "node-drain": "How long does a drain interrupt my service?",
+    "suites/application": "Do requests fail when my pods are disrupted?",
+    "workloads/pod-loss": "Is a killed pod replaced in time?",
+    "nodes/node-drain": "How long does a drain interrupt my service?",
     "node-down": "How soon do a dead node's pods run elsewhere?",
     "zone-down": "How soon do we recover without a zone?",
-    "coredns-outage": "How soon do we recover from a DNS outage?",
+    "network/dns-outage": "How soon do we recover from a DNS outage?",
     "dependency-lost": "Do we recover from a provider's outage?",
   },
   "Control plane": {
     "apiserver-lost": "How soon do clients find another API server?",
-    "apiserver-all-lost": "Do pods come through an API outage intact?",
-    "scheduler-failover": "Does a standby scheduler take over?",
+    "control-plane/api-outage": "Do pods come through an API outage intact?",
+    "control-plane/scheduler-crash": "Does a standby scheduler take over?",
     "etcd-leader-lost": "How long do writes stop without the leader?",
     "quorum-lost": "Does etcd recover from a lost quorum?",
-    "network/network-partition": "Do we survive a network partition?",
+    "network/leader-partition": "Do we survive a network partition?",
   },
   "Backups and data": {
-    "etcd-snapshot": "Does a snapshot of etcd restore?",
-    "control-plane-restore": "How long does a full restore take?",
+    "etcd/snapshot": "Does a snapshot of etcd restore?",
+    "control-plane/restore": "How long does a full restore take?",
     "data/velero-restore": "Does last night's Velero backup restore?",
     "database-failover": "Does a database failover lose rows?",
   },
   Operations: {
-    "alarm-reaches-somebody": "Does an alert reach the person on call?",
+    "monitoring/alarm-delivery": "Does an alert reach the person on call?",
     "maintenance/certificate-renewal": "Is the API back soon after new certificates?",
     "maintenance/upgrade-rehearsal": "Will the next upgrade work?",
     "nodes/cold-start": "Does everything start after a power cut?",

@@ -1,11 +1,13 @@
 // The playbooks and suites that come with Firedrill.
 import { readdir, readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import type { Playbook, Registry } from "../core/playbook.ts";
-import { currentName } from "./moved.ts";
+import { suggestFullName } from "../util/did-you-mean.ts";
+import { currentName, releasedName, storedName } from "./moved.ts";
+import { defaultFile, VARIANTS } from "./variants.ts";
 
 export interface Shipped {
-  /** leader-crash, nodes/node-lost, suites/weekly. */
+  /** etcd/leader-crash, nodes/node-freeze, suites/weekly. */
   readonly name: string;
   readonly title: string;
   /** "" for a suite or if none is set. */
@@ -15,13 +17,29 @@ export interface Shipped {
   readonly playbook?: Playbook;
 }
 
-/** Names of the shipped playbooks and suites, top-level ones first. */
+/** Near-duplicates that stay for the sake of their history, each with the playbook to use. */
+export const SUPERSEDED: ReadonlyMap<string, string> = new Map([
+  ["etcd/majority-stop", "etcd/quorum-loss"],
+  ["etcd/total-loss", "etcd/snapshot-restore"],
+]);
+
+/** Names of the shipped playbooks and suites. */
 export async function shippedNames(folder: string): Promise<readonly string[]> {
   const files = await readdir(folder, { recursive: true });
   const names = files
     .filter((file) => file.endsWith(".yaml"))
     .map((file) => file.slice(0, -".yaml".length));
-  return names.toSorted((a, b) => a.split("/").length - b.split("/").length || (a < b ? -1 : 1));
+  return names.toSorted();
+}
+
+/** The one of `names` that a mistyped, partial or former name most likely means. */
+export function suggestShipped(typed: string, names: readonly string[]): string | undefined {
+  const spellings = [...names, ...names.map(releasedName), ...VARIANTS.keys()];
+  const near =
+    names.find((name) => name === defaultFile(typed) || storedName(name) === typed) ??
+    names.find((name) => basename(name) === typed) ??
+    suggestFullName(typed, [...new Set(spellings)]);
+  return near === undefined ? undefined : defaultFile(near);
 }
 
 /** Reads all shipped playbooks and suites, or only the named ones. */

@@ -114,7 +114,7 @@ test("commands of a shipped playbook run where Firedrill was started", () => {
   const request = playbookContext("argv: [x]");
   const shipped = {
     ...request,
-    playbook: { ...request.playbook, file: "firedrill/playbooks/command.yaml" },
+    playbook: { ...request.playbook, file: "firedrill/playbooks/custom/command.yaml" },
   };
   expect(resolveSurroundings(shipped, "run").own.folder).toBe(cwd);
 });

@@ -16,13 +16,13 @@ import type { World } from "../simulator/model/world.ts";
 import { type Stage, simulate } from "../simulator/simulate.ts";
 
 const PLAYBOOKS = [
-  "control-plane-restore",
+  "control-plane/restore",
   "dependencies/registry-outage",
   "disks/disk-stall",
-  "etcd-corrupt-member",
-  "etcd-force-new-cluster",
-  "etcd-member-replace",
-  "etcd-nospace",
+  "etcd/member-corruption",
+  "etcd/force-new-cluster",
+  "etcd/member-loss",
+  "etcd/quota-full",
   "nodes/node-reboot",
   "outages/certificates-expired",
   "outages/skyscanner-2021",

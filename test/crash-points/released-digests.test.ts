@@ -3,6 +3,7 @@
 
 import { describe, expect, test } from "vitest";
 import { readReleasedPlaybooks } from "../../src/app/playbooks/released.ts";
+import { currentName } from "../../src/playbook/moved.ts";
 import digests from "../fixtures/released/plans/0.5.0-digests.json" with { type: "json" };
 import { at, drill, listEvents } from "../simulator/drill.ts";
 
@@ -10,7 +11,7 @@ const released = readReleasedPlaybooks("0.5.0");
 
 describe.each(["disposable", "staging"] as const)("on a %s cluster", (environment) => {
   test.each(Object.entries(digests[environment]))("%s keeps its digest", async (name, digest) => {
-    const run = await drill(name, {
+    const run = await drill(currentName(name), {
       text: released.get(name) ?? "",
       seed: 1,
       environment,

@@ -2,15 +2,18 @@
 
 import { expect, test } from "vitest";
 import { readReleasedPlaybooks } from "../../src/app/playbooks/released.ts";
+import { currentName } from "../../src/playbook/moved.ts";
 import { drill } from "../simulator/drill.ts";
 import { NOT_SIMULATED } from "../simulator/playbooks.ts";
 
-const released = readReleasedPlaybooks("0.4.0");
+const released = new Map(
+  [...readReleasedPlaybooks("0.4.0")].map(([name, text]) => [currentName(name), text]),
+);
 /**
  * It switches its node on again 10 s after Kubernetes has noticed, so pods have to move faster than
  * that.
  */
-const HASTY = "nodes/worker-poweroff";
+const HASTY = "nodes/power-loss";
 
 test.each([...released].filter(([name]) => !(name in NOT_SIMULATED)))(
   "%s passes on a healthy cluster",

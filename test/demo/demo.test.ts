@@ -34,7 +34,7 @@ test("--help and validate load neither gRPC, Kubernetes, execa nor listr2", () =
   for (const args of [
     ["--help"],
     ["run", "--help"],
-    ["validate", "playbooks/leader-crash.yaml"],
+    ["validate", "playbooks/etcd/leader-crash.yaml"],
     ["explain", "etcd-member-crash"],
     ["list", "drills"],
   ]) {

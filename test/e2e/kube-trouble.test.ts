@@ -154,7 +154,12 @@ describe("control plane failures", needs(missing), () => {
 
   test("a run is refused untouched with exit 5 if an API server is down, and recover starts the server", async () => {
     await act("component.stop");
-    const ended = await lab.cli.run(["run", "--target", "local:lab", "playbooks/pod-kill.yaml"]);
+    const ended = await lab.cli.run([
+      "run",
+      "--target",
+      "local:lab",
+      "playbooks/workloads/pod-loss.yaml",
+    ]);
     expect(ended.code, ended.stdout + ended.stderr).toBe(5);
     expect(ended.stdout).toContain("apiserver-1 is down");
     expect(lab.cli.record().steps.flatMap(({ acts }) => acts)).toEqual([]);
@@ -348,7 +353,7 @@ describe("control plane failures", needs(missing), () => {
       { subject: "/O=system:masters/CN=late", days: -1 },
       async () => [
         await lab.cli.run(["status"]),
-        await lab.cli.run(["run", "--target", "local:lab", "playbooks/pod-kill.yaml"]),
+        await lab.cli.run(["run", "--target", "local:lab", "playbooks/workloads/pod-loss.yaml"]),
       ],
     );
     expect(status.code, status.stdout).toBe(4);

@@ -12,7 +12,7 @@ test.each(ETCD_PLAYBOOKS)("%s passes, proves its effects and restores everything
 
 test("manual.yaml asks a person at a terminal, and fails to start without one", async () => {
   await using cli = tempCli();
-  const without = await cli.run(["run", join("playbooks", "manual.yaml")]);
+  const without = await cli.run(["run", join("playbooks", "custom/manual.yaml")]);
   expect(without.code, without.stdout + without.stderr).toBe(5);
   expect(without.stdout + without.stderr).not.toContain("undo recorded");
   expect(without.stdout + without.stderr).toContain("needs a person at a terminal");
@@ -21,7 +21,7 @@ test("manual.yaml asks a person at a terminal, and fails to start without one", 
     join(root, "bin", "firedrill.js"),
     "run",
     "-q",
-    join(packageDir, "playbooks", "manual.yaml"),
+    join(packageDir, "playbooks", "custom/manual.yaml"),
   ].join(" ");
   // script(1) provides a terminal. The answer is sent once, whatever the prompt.
   const asked = spawnSync("script", ["-qec", command, "/dev/null"], {

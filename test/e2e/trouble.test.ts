@@ -173,7 +173,12 @@ test("unknown commands, options and targets get a did-you-mean, exit 2", async (
   const option = await cli.run(["run", "--targt", "local"]);
   expect(option.code).toBe(2);
   expect(option.stderr).toContain('did you mean "--target"?');
-  const target = await cli.run(["run", "--target", "local:nowhere", "playbooks/leader-crash.yaml"]);
+  const target = await cli.run([
+    "run",
+    "--target",
+    "local:nowhere",
+    "playbooks/etcd/leader-crash.yaml",
+  ]);
   expect(target.code).toBe(2);
   expect(target.stderr + target.stdout).toContain("nowhere");
 });

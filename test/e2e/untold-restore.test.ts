@@ -6,7 +6,7 @@ import { packageDir, tempCli } from "./support/cli.ts";
 
 test("a restore without a revision bump is caught by the revision check", async () => {
   await using cli = tempCli();
-  const text = readFileSync(join(packageDir, "playbooks", "total-loss-restore.yaml"), "utf8")
+  const text = readFileSync(join(packageDir, "playbooks", "etcd/total-loss.yaml"), "utf8")
     .replace(
       /(drill: etcd-snapshot-restore\n\s+with: \{)/,
       "$1 bumpRevision: 0, markCompacted: false,",

@@ -6,7 +6,7 @@ import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { packageDir, tempCli } from "./support/cli.ts";
 
 const leaderCrash = (): string =>
-  readFileSync(join(packageDir, "playbooks", "leader-crash.yaml"), "utf8");
+  readFileSync(join(packageDir, "playbooks", "etcd/leader-crash.yaml"), "utf8");
 
 test("leader-crash with the crash replaced by a no-op is inconclusive, exit 3", async () => {
   await using cli = tempCli();

@@ -21,7 +21,7 @@ import { contextFor } from "../support/memory-target.ts";
 const PREFIX = "/firedrill/contract/";
 const home = freshHome();
 const world = createWorld({
-  playbook: await loadShipped("demo"),
+  playbook: await loadShipped("etcd/demo"),
   seed: 1,
   traits: HEALTHY,
   hasKubernetes: false,

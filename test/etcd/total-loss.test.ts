@@ -5,7 +5,7 @@ import { eventsOfType, tempCli } from "../e2e/support/cli.ts";
 
 test("total-loss-restore reports exactly the acknowledged writes after the snapshot as lost", async () => {
   await using cli = tempCli();
-  const ended = await cli.run(["run", "playbooks/total-loss-restore.yaml"]);
+  const ended = await cli.run(["run", "playbooks/etcd/total-loss.yaml"]);
   const record = cli.record();
   expect(ended.code, ended.stdout + ended.stderr).toBe(0);
   const dir = cli.newestRun();

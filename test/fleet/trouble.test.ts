@@ -288,7 +288,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
       .join("");
     mkdirSync(join(dir, "git", "approvals"), { recursive: true });
     // Its plan, unlike one that names a pod, still fits in the second round.
-    file("git/dns.yaml", forProduction("coredns-outage"));
+    file("git/dns.yaml", forProduction("network/dns-outage"));
     const kubeconfig = file("alpha", await kindKubeconfig("fleet-a", "here"));
     for (const args of [
       ["target", "add", "alpha", "--no-ssh", "--kubeconfig", kubeconfig],
@@ -335,8 +335,8 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
         spec,
       }),
     );
-    file("artifact/weekly/kill.yaml", forProduction("pod-kill"));
-    file("artifact/weekly/dns.yaml", forProduction("coredns-outage"));
+    file("artifact/weekly/kill.yaml", forProduction("workloads/pod-loss"));
+    file("artifact/weekly/dns.yaml", forProduction("network/dns-outage"));
     await lab.install({
       playbooks: {
         run: ["suite.yaml"],

@@ -10,7 +10,7 @@ import { type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
 import { type MovingVolumes, movingVolumes } from "./support/moving-volumes.ts";
 
 const missing = await whyNoKind();
-const BOOK = join(packageDir, "playbooks", "nodes", "node-lost-with-volumes.yaml");
+const BOOK = join(packageDir, "playbooks", "nodes", "volume-node-loss.yaml");
 
 /** Nodes count as lost after 10 s instead of 50. */
 const QUICK = `kubeadmConfigPatches:

@@ -21,7 +21,7 @@ import {
 } from "./support/lab.ts";
 
 describe("the heartbeat by pod", needs(whyNoCluster ?? whyNoProbeImage()), () => {
-  const WORKER_LOST = ["managed/worker-lost", "--set", "watch=kiosk"];
+  const WORKER_LOST = ["managed/worker-partition", "--set", "watch=kiosk"];
   let lab: Awaited<ReturnType<typeof startPodLab>>;
   let node: string;
   beforeAll(async () => {

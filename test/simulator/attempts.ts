@@ -10,11 +10,11 @@ import type { Values } from "./playbooks.ts";
 import { type Scenario, simulate } from "./simulate.ts";
 
 export const REHEARSALS = [
-  "backup-rehearsal",
+  "data/etcd-restore",
   "data/database-restore",
   "data/velero-restore",
   "data/cnpg-restore",
-  "cluster-rebuild",
+  "data/cluster-rebuild",
 ];
 export const ENDINGS = [
   "good",

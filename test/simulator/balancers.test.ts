@@ -22,7 +22,7 @@ test.each([
   ["one-worker", "control-planes", false],
   ["workers", "all", false],
 ])("a partition of %s from %s closes the entrances: %s", async (isolate, from, closes) => {
-  const run = await drill("network/workers-cut-off", {
+  const run = await drill("network/all-workers-partition", {
     prepare,
     edit: (playbook) => ({
       ...playbook,
@@ -36,7 +36,7 @@ test.each([
 
 test("a lost worker's entrances are closed, except under a plan of 0.5, which warns", async () => {
   const runWith = (approvedPlan: string | null) =>
-    drill("managed/worker-lost", {
+    drill("managed/worker-partition", {
       prepare,
       before: ({ target }) => ({
         approvedPlan,

@@ -7,7 +7,7 @@ import { commit } from "./model/etcd.ts";
 import type { World } from "./model/world.ts";
 import type { Scenario } from "./simulate.ts";
 
-const RESTORE = "etcd-snapshot-restore";
+const RESTORE = "etcd/snapshot-restore";
 const RUNBOOK = "runbooks/replace-member";
 const SECRET = "/registry/secrets/shop/db";
 
@@ -61,7 +61,7 @@ const AROUND: Acts = {
 
 test.each<[string, string, string, Acts]>([
   [RESTORE, "passed", "a queue works on", { ...AROUND, "step.recovered": [remove(SECRET)] }],
-  ["total-loss-restore", "passed", "a queue works on", AROUND],
+  ["etcd/total-loss", "passed", "a queue works on", AROUND],
   [RESTORE, "failed", "it drops a key", { ...AROUND, "step.recovered": [drop("/app/b")] }],
   [
     RESTORE,

@@ -5,7 +5,7 @@ import { say } from "../../src/text/say.ts";
 import { sleep } from "../../src/util/clock.ts";
 import type { Scenario, Stage } from "./simulate.ts";
 
-export const CHANGE = "changes/change";
+export const CHANGE = "custom/change";
 
 export type Program = (stage: Stage, signal: AbortSignal) => unknown;
 

@@ -31,7 +31,7 @@ test.each([
           ? sleep(180_000, signal).then(() => null)
           : target.perform(op, signal),
     });
-    const run = await drill("leader-crash", {
+    const run = await drill("etcd/leader-crash", {
       edit: checkFirst(check),
       before: ({ target }) => ({ target: slowCommands(target) }),
     });
@@ -40,7 +40,7 @@ test.each([
 );
 
 test("a restore keeps the keys", async () => {
-  const run = await drill("etcd-snapshot-restore", { edit: checkFirst(expectation("keys-kept")) });
+  const run = await drill("etcd/snapshot-restore", { edit: checkFirst(expectation("keys-kept")) });
   expect(listEvents(run, "assertion.checked")).toContainEqual(
     expect.objectContaining({ assertion: "keys-kept", ok: true }),
   );

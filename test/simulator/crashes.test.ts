@@ -9,9 +9,9 @@ import { awaitTimers } from "./model/timers.ts";
 import { registry } from "./playbooks.ts";
 
 test.each([
-  ["etcd-member-crash", ["step.intent", "member.stop", "step.undone"]],
-  ["etcd-snapshot-restore", ["step.recovered", "step.settled"]],
-  ["node-drain", ["kube.drain"]],
+  ["etcd/follower-crash", ["step.intent", "member.stop", "step.undone"]],
+  ["etcd/snapshot-restore", ["step.recovered", "step.settled"]],
+  ["nodes/node-drain", ["kube.drain"]],
   ["sites/postgres-failover", ["step.settled", "postgres-failover.md:2"]],
 ])("%s is restored after a crash at %j", async (name, moments) => {
   nameSeedOnFailure();
@@ -30,7 +30,7 @@ test("the rules notice a drill that has lost its undo", async () => {
       plan: (state) => ({ ...drill.bind(params).plan(state), undo }),
     }),
   }));
-  using run = await recordCrashPoints("leader-crash", {
+  using run = await recordCrashPoints("etcd/leader-crash", {
     before: () => ({ registry: { ...registry, drills } }),
     onEvent: ({ type }, { interrupt }) => type === "hold" && interrupt(),
   });
@@ -41,7 +41,7 @@ test("the rules notice a drill that has lost its undo", async () => {
 });
 
 test("recover reports a timer that has undone a completed procedure", async () => {
-  using run = await recordCrashPoints("etcd-force-new-cluster");
+  using run = await recordCrashPoints("etcd/force-new-cluster");
   const point = run.points.find(({ after }) => after === "step.settled");
   if (point === undefined) throw new Error("the procedure did not complete");
   for (const hasFired of [false, true]) {

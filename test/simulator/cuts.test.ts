@@ -27,7 +27,7 @@ const REOPENED = afterProof(({ traffic }) => ({
   traffic: { ...traffic, dial: async () => ({ result: "connected", ms: 1 }) },
 }));
 
-test.each(["managed/worker-lost", "network/network-partition", "dependencies/database-outage"])(
+test.each(["managed/worker-partition", "network/leader-partition", "dependencies/database-outage"])(
   "%s is inconclusive only if its cut has reopened",
   async (name) => {
     expect((await drill(name)).outcome).toBe("passed");
@@ -41,18 +41,18 @@ test.each(["managed/worker-lost", "network/network-partition", "dependencies/dat
 test("a cut without an undo step is tried again too", async () => {
   const edit = (playbook: Playbook) => ({ ...playbook, method: playbook.method.slice(0, 1) });
   expect(
-    listEvents(await drill("network/network-partition", { ...REOPENED, edit }), "fault.ended"),
+    listEvents(await drill("network/leader-partition", { ...REOPENED, edit }), "fault.ended"),
   ).toHaveLength(1);
 });
 
 test("pods that have gone since the proof raise no alarm", async () => {
   const gone = afterProof(() => ({ reachesPods: async () => [] }));
-  expect((await drill("managed/worker-lost", gone)).outcome).toBe("passed");
+  expect((await drill("managed/worker-partition", gone)).outcome).toBe("passed");
 });
 
 test("a cut that can't be tried again is not shown to have held", async () => {
   const blind = afterProof(() => ({ reaches: () => Promise.reject(new Error("no shell")) }));
-  const { outcome, summary } = await drill("network/network-partition", blind);
+  const { outcome, summary } = await drill("network/leader-partition", blind);
   expect([outcome, summary]).toEqual([
     "inconclusive",
     expect.stringContaining("could not recheck"),

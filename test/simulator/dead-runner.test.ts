@@ -20,9 +20,9 @@ async function crashUnderFault(run: RecordedRun, adapters?: Adapters, nth = -1) 
 }
 
 test.each([
-  "managed/worker-lost",
-  "managed/zone-cut-off",
-  "managed/volume-node-lost",
+  "managed/worker-partition",
+  "managed/zone-partition",
+  "managed/volume-node-partition",
   "dependencies/registry-outage",
 ])("the timers of %s fire soon after the runner dies", async (name) => {
   using run = await recordCrashPoints(name);
@@ -40,7 +40,7 @@ test("a site's cut waits for its deadline", async () => {
 });
 
 test("the probing pod's late samples show the whole outage, and change no verdict", async () => {
-  using run = await recordCrashPoints("managed/worker-lost");
+  using run = await recordCrashPoints("managed/worker-partition");
   const row = listEvents(run, "probes.started")[0]?.rows.find(({ type }) => type === "service");
   const faultAtMs = listEvents(run, "step.injected")[0]?.faultAtMs;
   if (row === undefined || faultAtMs === undefined) throw new Error("nothing was measured");

@@ -29,8 +29,8 @@ test.each([
   ["before another fault", [step("keys"), "{ name: Undo, undo: keys }", step("other")]],
 ])("an undo that brings nothing back leaves the run broken: %s", async (_name, steps) => {
   const text = playbook(...steps);
-  expect((await drill("command", { text })).outcome).toBe("passed");
-  const run = await drill("command", { text, before: spoilUndo });
+  expect((await drill("custom/command", { text })).outcome).toBe("passed");
+  const run = await drill("custom/command", { text, before: spoilUndo });
   expect([run.exitCode, run.reasons[0]]).toEqual([4, expect.stringContaining("still there")]);
   expect(openIntents(run.events).map(({ name }) => name)).toEqual(["keys"]);
   expect(listEvents(run, "observed").findLast(({ what }) => what === "normalRestored")?.ok).toBe(
@@ -40,7 +40,7 @@ test.each([
 
 test("an effect that is declared to stay may stay", async () => {
   const text = playbook(step("keys", ", stays: true"));
-  expect((await drill("command", { text, before: spoilUndo })).outcome).toBe("passed");
+  expect((await drill("custom/command", { text, before: spoilUndo })).outcome).toBe("passed");
 });
 
 test("a check that can't run doesn't verify the undo", async () => {
@@ -50,17 +50,19 @@ test("a check that can't run doesn't verify the undo", async () => {
       throw createError("TOOL_FAILED", say`killed`);
     };
   });
-  expect((await drill("command", { text: playbook(step("keys")), onEvent })).exitCode).toBe(4);
+  expect((await drill("custom/command", { text: playbook(step("keys")), onEvent })).exitCode).toBe(
+    4,
+  );
 });
 
 test("DNS pods may be slow to return, but must return", async () => {
-  expect((await drill("coredns-outage", { traits: { podStartMs: 90_000 } })).exitCode).toBe(1);
-  const run = await drill("coredns-outage", { traits: { podsPerNode: 0 } });
+  expect((await drill("network/dns-outage", { traits: { podStartMs: 90_000 } })).exitCode).toBe(1);
+  const run = await drill("network/dns-outage", { traits: { podsPerNode: 0 } });
   expect([run.exitCode, run.reasons[0]]).toEqual([4, expect.stringContaining("still there")]);
 });
 
 test("recover repeats the proof, and closes the run once the effect is gone", async () => {
-  using run = await recordCrashPoints("command", { text: playbook(step("keys")) });
+  using run = await recordCrashPoints("custom/command", { text: playbook(step("keys")) });
   const point = run.points.find(({ after }) => after === "effect.checked");
   if (point === undefined) throw new Error("no fault was proved");
   const { world, recover } = await crashAt(run, point);

@@ -71,7 +71,7 @@ test.each<[string, Scenario]>([
     withTarget({ precautions: { ...PRECAUTIONS, findings: async () => ROLLOUT } }),
   ],
 ])("the guard '%s' refuses a run before its first step", async (guard, scenario) => {
-  using run = await simulate("leader-crash", scenario);
+  using run = await simulate("etcd/leader-crash", scenario);
   expect(listRefusals(run.events)).toEqual([guard]);
   expect(run.events.filter(({ type }) => type.startsWith("step."))).toEqual([]);
 });
@@ -79,7 +79,7 @@ test.each<[string, Scenario]>([
 test("a cluster that is not in its steady state is refused", async () => {
   const steadyState = [{ assertion: "etcd-members", params: { voting: 5 }, withinMs: 0 }];
   using run = await simulate(
-    "leader-crash",
+    "etcd/leader-crash",
     edited(() => ({ steadyState })),
   );
   expect(run.events.at(-2)).toMatchObject({ data: { outcome: "refused" } });
@@ -87,7 +87,7 @@ test("a cluster that is not in its steady state is refused", async () => {
 
 test("production takes a second person's approval once, and today's rules judge the run", async () => {
   const onProduction = (options: (stage: Stage) => Partial<RunOptions>) =>
-    simulate("leader-crash", {
+    simulate("etcd/leader-crash", {
       environment: "production",
       ...edited(() => ({ environments: ["production"] })),
       before: (stage) => ({
@@ -137,7 +137,7 @@ test("sampling goes on until an objective has enough requests", async () => {
       },
     ],
   }));
-  using run = await simulate("leader-crash", slow);
+  using run = await simulate("etcd/leader-crash", slow);
   expect(run.events.at(-2)).toMatchObject({ data: { verdicts: { up: "met" } } });
   expect(run.events.map(({ data }) => data)).toContainEqual(
     expect.objectContaining({ kind: "evidence", text: expect.stringContaining("enough requests") }),
@@ -149,7 +149,7 @@ test("a check that can't work refuses the run", async () => {
     { assertion: "workloads-available", params: { namespace: "gone" }, withinMs: 0 },
   ];
   using run = await simulate(
-    "node-drain",
+    "nodes/node-drain",
     edited(({ after }) => ({ after: { ...after, expect: expectGone } })),
   );
   expect(listRefusals(run.events)).toEqual(["measurable"]);
@@ -167,6 +167,6 @@ test("a manual step refuses an unattended run", async () => {
     },
   ] as const;
   const before = () => ({ shell: { cwd: ".", env: {}, isUnattended: true } });
-  using run = await simulate("leader-crash", { ...edited(() => ({ method })), before });
+  using run = await simulate("etcd/leader-crash", { ...edited(() => ({ method })), before });
   expect(JSON.stringify(run.events.at(-2))).toContain("needs a person at a terminal");
 });

@@ -27,11 +27,11 @@ function runBeside(name: string, over: Partial<Healer>, set: Values = {}) {
 }
 
 test.each([
-  "managed/worker-lost",
-  "managed/zone-cut-off",
+  "managed/worker-partition",
+  "managed/zone-partition",
   "nodes/kubelet-stop",
-  "nodes/node-lost",
-  "network/network-partition",
+  "nodes/node-freeze",
+  "network/leader-partition",
 ])("%s is refused beside a five-minute repair, and passes with the printed cure", async (name) => {
   const { outcome, summary } = await runBeside(name, {});
   expect(outcome).toBe("refused");
@@ -40,31 +40,31 @@ test.each([
 });
 
 test("an unknown delay refuses a node's loss, but no drain", async () => {
-  const lost = await runBeside("managed/worker-lost", { actsAfterMs: null });
+  const lost = await runBeside("managed/worker-partition", { actsAfterMs: null });
   expect(lost.summary).toContain("autoRepairAfter");
   expect(lost.summary).not.toContain("--set");
-  expect((await runBeside("node-drain", { actsAfterMs: null })).outcome).toBe("passed");
+  expect((await runBeside("nodes/node-drain", { actsAfterMs: null })).outcome).toBe("passed");
 });
 
 test.each([
-  ["managed/worker-lost", "refused"],
-  ["nodes/worker-poweroff", "refused"],
+  ["managed/worker-partition", "refused"],
+  ["nodes/power-loss", "refused"],
   ["nodes/kubelet-stop", "passed"],
-  ["node-drain", "passed"],
+  ["nodes/node-drain", "passed"],
 ])("beside a group that replaces failed machines, %s is %s", async (name, outcome) => {
   const run = await runBeside(name, { actsOn: "failed-machine", actsAfterMs: null });
   expect(run.outcome).toBe(outcome);
 });
 
 test("a default drain fits into a default autoscaler's ten minutes", async () => {
-  const { outcome, summary } = await runBeside("node-drain", { drainedAfterMs: 600_000 });
+  const { outcome, summary } = await runBeside("nodes/node-drain", { drainedAfterMs: 600_000 });
   expect(outcome, summary).toBe("passed");
 });
 
 test("an undo that hangs doesn't move a cut's timer past its deadline", async () => {
   let healedAtMs = Infinity;
   let cutAtMs = 0;
-  const run = await drill("managed/worker-lost", {
+  const run = await drill("managed/worker-partition", {
     set: { undoAfter: "3m" },
     before: ({ target, world }) => {
       world.onChange = (what) => {

@@ -6,7 +6,7 @@ import { ENGLISH } from "../../src/text/say.ts";
 import { drill } from "./drill.ts";
 
 test("starting a member that came back by itself is reported as not needed", async () => {
-  const { dir, events } = await drill("leader-crash", {
+  const { dir, events } = await drill("etcd/leader-crash", {
     before: ({ target }) => {
       const perform: Target["perform"] = async (op, ...rest) => {
         const seen = await target.perform(op, ...rest);

@@ -29,9 +29,9 @@ function failLeaseLists({ target }: Stage, code: ErrorCode, fails = () => true) 
 }
 
 test.each([
-  ["apiserver-kill", { set }],
-  ["apiserver-kill", { ...REAL, set }],
-  ["etcd-member-stop", REAL],
+  ["control-plane/apiserver-crash", { set }],
+  ["control-plane/apiserver-crash", { ...REAL, set }],
+  ["etcd/leader-stop", REAL],
 ])(
   "%s fails for a worker that is tied to the victim, but not for its own kubelet",
   async (name, how) => {
@@ -48,36 +48,45 @@ test.each([
 );
 
 test("the default hold is long enough without the kubelet's settings", async () => {
-  const run = await drill("apiserver-kill", { ...REAL, set, traits: TIED, before: withoutLogins });
+  const run = await drill("control-plane/apiserver-crash", {
+    ...REAL,
+    set,
+    traits: TIED,
+    before: withoutLogins,
+  });
   expect(run.outcome).toBe("failed");
   expect(run.summary).toMatch(/^No heartbeat came from w-1/);
 });
 
 test.each([{}, REAL])("leaders whose standbys don't take over fail the run: %j", async (how) => {
-  const run = await drill("apiserver-kill", { ...how, set, traits: { standbyMayLead: false } });
+  const run = await drill("control-plane/apiserver-crash", {
+    ...how,
+    set,
+    traits: { standbyMayLead: false },
+  });
   expect(run.outcome).toBe("failed");
   expect(run.reasons[0]).toMatch(/^There was no leader of kube-controller-manager and kube-sch/);
 });
 
 test("a standby that may hang gets more time, and the suggested hold decides", async () => {
   const scenario = { ...REAL, traits: { standbyMayLead: false } };
-  const short = await drill("etcd-member-stop", scenario);
+  const short = await drill("etcd/leader-stop", scenario);
   expect(short.summary).toMatch(/too short to show whether a standby .* hold it for 80 s/);
-  const long = await drill("etcd-member-stop", { ...scenario, set: { hold: "80s" } });
+  const long = await drill("etcd/leader-stop", { ...scenario, set: { hold: "80s" } });
   expect(long.summary).toContain("There was no leader");
 });
 
 test("a fixed hold that is too short says so", async () => {
-  const run = await drill("etcd-member-stop", { ...REAL, set: { hold: "9s" }, traits: TIED });
+  const run = await drill("etcd/leader-stop", { ...REAL, set: { hold: "9s" }, traits: TIED });
   expect(run.summary).toMatch(/too short to show whether .*w-1/);
 });
 
 test("a connection that may hang gets more time, and the suggested hold decides", async () => {
   const scenario = { ...REAL, traits: TIED, before: withoutLogins };
-  const short = await drill("etcd-member-stop", scenario);
+  const short = await drill("etcd/leader-stop", scenario);
   expect(short.outcome).toBe("passed");
   expect(short.summary).toMatch(/too short to show whether w-1 .* hold it for 67 s/);
-  const long = await drill("etcd-member-stop", { ...scenario, set: { hold: "67s" } });
+  const long = await drill("etcd/leader-stop", { ...scenario, set: { hold: "67s" } });
   expect(long.summary).toContain("No heartbeat came from w-1");
 });
 
@@ -85,13 +94,13 @@ test.each([
   [45_000, "passed"],
   [Infinity, "failed"],
 ])("a kubelet that takes %d ms to return after a restore: %s", async (kubeletRetryMs, outcome) => {
-  const run = await drill("control-plane-restore", { traits: { kubeletRetryMs } });
+  const run = await drill("control-plane/restore", { traits: { kubeletRetryMs } });
   expect(run.outcome).toBe(outcome);
   expect(run.summary.includes("Heartbeats were still missing")).toBe(outcome === "failed");
 });
 
 test("a lease that stood still before the fault is ignored", async () => {
-  const run = await drill("etcd-member-stop", {
+  const run = await drill("etcd/leader-stop", {
     ...REAL,
     traits: { ...TIED, kubeletRetryMs: Infinity },
     before: ({ world }) => void world.cluster().state.lastRenewals.set("w-1", 0),
@@ -107,21 +116,21 @@ test("a node that an autoscaler is removing is not judged", async () => {
     for (const node of kube.all("nodes"))
       if (node.metadata.name === "w-1") kube.put("nodes", Object.assign({}, node, { spec }));
   });
-  const run = await drill("etcd-member-stop", { ...REAL, traits: TIED, onEvent });
+  const run = await drill("etcd/leader-stop", { ...REAL, traits: TIED, onEvent });
   expect(run.outcome).toBe("passed");
   expect(run.summary).toContain("w-1 stopped sending heartbeats while being removed");
 });
 
 test("a playbook can accept it", async () => {
-  const shipped = readFileSync("playbooks/etcd-member-stop.yaml", "utf8");
+  const shipped = readFileSync("playbooks/etcd/leader-stop.yaml", "utf8");
   const text = `${shipped}  accept: [{ probe: node-leases, reason: retiring }]\n`;
-  const run = await drill("etcd-member-stop", { ...REAL, text, traits: TIED });
+  const run = await drill("etcd/leader-stop", { ...REAL, text, traits: TIED });
   expect(run.outcome).toBe("passed");
   expect(run.summary).toContain("Accepted (retiring): no heartbeat");
 });
 
 test("a missing right is only a note", async () => {
-  const run = await drill("etcd-member-stop", {
+  const run = await drill("etcd/leader-stop", {
     ...REAL,
     before: (stage) => failLeaseLists(stage, "KUBE_FORBIDDEN"),
   });
@@ -130,7 +139,7 @@ test("a missing right is only a note", async () => {
 });
 
 test("leases that can't be read are neither lost nor fine", async () => {
-  const run = await drill("etcd-member-stop", {
+  const run = await drill("etcd/leader-stop", {
     ...REAL,
     before: (stage) =>
       failLeaseLists(

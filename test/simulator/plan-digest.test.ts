@@ -34,25 +34,27 @@ function reword(saved: Plan): Plan {
   }));
 }
 
-test.each(["leader-crash", "node-drain", "control-plane-restore", "runbooks/lost-quorum"])(
-  "each field in the plan of %s is covered or display",
-  async (name) => {
-    const saved = await plan(name);
-    const undeclared = (value: object, roles: object) =>
-      Object.keys(value).filter((field) => !(field in roles));
-    expect([
-      ...undeclared(saved, PLAN_FIELDS),
-      ...saved.steps.flatMap((step) => undeclared(step, STEP_FIELDS)),
-      ...saved.steps.flatMap(({ runbook }) => undeclared(runbook ?? {}, RUNBOOK_FIELDS)),
-    ]).toEqual([]);
-    expect(planDigest(reword(saved))).toBe(planDigest(saved));
-    expect(ruleDigest(reword(saved))).toBe(ruleDigest(saved));
-    expect(findPlanChanges(reword(saved), saved)).toEqual([]);
-  },
-);
+test.each([
+  "etcd/leader-crash",
+  "nodes/node-drain",
+  "control-plane/restore",
+  "runbooks/lost-quorum",
+])("each field in the plan of %s is covered or display", async (name) => {
+  const saved = await plan(name);
+  const undeclared = (value: object, roles: object) =>
+    Object.keys(value).filter((field) => !(field in roles));
+  expect([
+    ...undeclared(saved, PLAN_FIELDS),
+    ...saved.steps.flatMap((step) => undeclared(step, STEP_FIELDS)),
+    ...saved.steps.flatMap(({ runbook }) => undeclared(runbook ?? {}, RUNBOOK_FIELDS)),
+  ]).toEqual([]);
+  expect(planDigest(reword(saved))).toBe(planDigest(saved));
+  expect(ruleDigest(reword(saved))).toBe(ruleDigest(saved));
+  expect(findPlanChanges(reword(saved), saved)).toEqual([]);
+});
 
 test("the digest covers what is broken, for how long, and how it is undone", async () => {
-  const saved = await plan("leader-crash");
+  const saved = await plan("etcd/leader-crash");
   const edited = [
     ...["playbook", "parameters", "target", "seed", "suppliedParts", "accept"].map((field) => ({
       ...saved,
@@ -87,7 +89,7 @@ test("the digest covers what is broken, for how long, and how it is undone", asy
 });
 
 test("a changed operation is named, even if its words are the same", async () => {
-  const saved = await plan("leader-crash");
+  const saved = await plan("etcd/leader-crash");
   const now = JSON.parse(JSON.stringify(saved).replace('"how":"kill"', '"how":"term"')) as Plan;
   expect(findPlanChanges(saved, now).map((change) => messageText(change))).toEqual([
     expect.stringMatching(/was .*how="kill".* is now .*how="term"/),
@@ -95,7 +97,7 @@ test("a changed operation is named, even if its words are the same", async () =>
 });
 
 test("edited sentences can't deceive an approver", async () => {
-  const [signed] = renderApprovable(reword(await plan("etcd-quorum-loss")), "", null).split(
+  const [signed] = renderApprovable(reword(await plan("etcd/quorum-loss")), "", null).split(
     "As the planner saw it",
   );
   expect(signed).toMatch(/quorum \(2\) LOST.*member\.stop.* how="kill"/s);
@@ -105,7 +107,7 @@ test("edited sentences can't deceive an approver", async () => {
 test("an approver sees the clean-up as signed, and a runbook's warnings as not verified", async () => {
   const show = async (name: string) =>
     renderApprovable(reword(await plan(name)), "", null).split("As the planner saw it");
-  expect((await show("control-plane-restore"))[0]).toMatch(/Clean-up:\n {2}Step \d: \w+\./);
+  expect((await show("control-plane/restore"))[0]).toMatch(/Clean-up:\n {2}Step \d: \w+\./);
   const [signed, unsigned] = await show("runbooks/lost-quorum");
   expect(signed).not.toContain("harmless");
   expect(unsigned).toContain("MAY REACH BEYOND THE TARGET: harmless");

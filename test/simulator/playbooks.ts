@@ -18,18 +18,18 @@ export const SHIPPED = globSync("**/*.yaml", { cwd: SHIPPED_PLAYBOOKS, ignore: [
 
 /** Playbooks that the simulator can't run, each with the reason. */
 export const NOT_SIMULATED: Values = {
-  "alarm-reaches-somebody":
+  "monitoring/alarm-delivery":
     "it reads Prometheus and receives Alertmanager's webhook over HTTP. Its fault is that of `etcd-member-crash`",
 };
 
 /** What a user has to set, too. By name, or by folder. */
 const VALUES: Readonly<Record<string, Values>> = {
-  changes: { command: "migrate", check: "verify", rollback: "revert" },
+  "custom/change": { command: "migrate", check: "verify", rollback: "revert" },
   dependencies: { address: "db.test", port: "5432" },
   "data/gitops-rebuild": { namespace: "demo" },
   "data/velero-restore": { backup: "velero://monday" },
   "maintenance/upgrade-rehearsal": { version: "v1.35.0" },
-  "managed/zone-cut-off": { zone: "a" },
+  "managed/zone-partition": { zone: "a" },
 };
 
 /** Objects that a playbook needs, unless the test brings its own. */

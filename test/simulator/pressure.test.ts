@@ -21,13 +21,13 @@ test.each([
   ["local", [null], () => null],
   ["cluster", [], busy],
 ])("a %s target journals the pressure %j", async (type, expected, read) => {
-  const run = await drill("leader-crash", onMachine(type, read));
+  const run = await drill("etcd/leader-crash", onMachine(type, read));
   expect([...new Set(listEvents(run, "cpu.pressure").map(({ share }) => share))]).toEqual(expected);
   expect(run.outcome).toBe("passed");
 });
 
 test("a slow election fails on a busy machine too", async () => {
-  const run = await drill("leader-crash", {
+  const run = await drill("etcd/leader-crash", {
     ...onMachine("local", busy),
     traits: { electionTimeoutMs: 5500 },
   });

@@ -65,7 +65,10 @@ const NO_FAILOVER: Scenario = { traits: { balancerCheckMs: 3_600_000 } };
 
 /** Runs without a verdict, whose next step is enough to get one. */
 export const DOUBTS: Readonly<Record<string, Attempt>> = {
-  "short hold": ["apiserver-kill", { ...NO_FAILOVER, set: { hold: "5s", rto: "30s" } }],
+  "short hold": [
+    "control-plane/apiserver-crash",
+    { ...NO_FAILOVER, set: { hold: "5s", rto: "30s" } },
+  ],
   "short hold, own playbook": [
     "ours",
     {
@@ -77,7 +80,7 @@ export const DOUBTS: Readonly<Record<string, Attempt>> = {
     },
   ],
   "short hold on staging": [
-    "apiserver-kill",
+    "control-plane/apiserver-crash",
     { ...NO_FAILOVER, set: { hold: "5s", rto: "30s" }, environment: "staging", isApproved: true },
   ],
   "unjudged outage": [
@@ -90,11 +93,11 @@ export const DOUBTS: Readonly<Record<string, Attempt>> = {
   ],
   "untested workload": ["application/worker-loss", { set: { node: "w-2" }, prepare: withCart }],
   "short loss of a real node": [
-    "nodes/worker-poweroff",
+    "nodes/power-loss",
     { set: { hold: "until-recovered", service: "none" }, environment: "staging", isApproved: true },
   ],
-  "refused on production": ["pod-kill", { environment: "production" }],
-  "refused without a plan": ["leader-crash", { environment: "staging" }],
+  "refused on production": ["workloads/pod-loss", { environment: "production" }],
+  "refused without a plan": ["etcd/leader-crash", { environment: "staging" }],
   "refused for the quorum": [
     "ours",
     {
@@ -109,7 +112,7 @@ export const DOUBTS: Readonly<Record<string, Attempt>> = {
 /** Runs that something disturbed. The same command gets a verdict once that has stopped. */
 export const DISTURBED: Readonly<Record<string, Attempt>> = {
   "fault ended early": [
-    "leader-crash",
+    "etcd/leader-crash",
     onHold(({ world }) =>
       world.clock.after(2000, () =>
         applyFake(world.cluster(), { op: "member.start", member: "cp-1" }),
@@ -117,36 +120,36 @@ export const DISTURBED: Readonly<Record<string, Attempt>> = {
     ),
   ],
   "no effect": [
-    "leader-crash",
+    "etcd/leader-crash",
     {
       before: ({ world }) => {
         world.intercept = ({ op }) => (op === "member.stop" ? {} : undefined);
       },
     },
   ],
-  error: ["leader-crash", failing("member.stop", "ssh to cp-1 was refused")],
-  interrupted: ["leader-crash", onHold(({ interrupt }) => interrupt())],
+  error: ["etcd/leader-crash", failing("member.stop", "ssh to cp-1 was refused")],
+  interrupted: ["etcd/leader-crash", onHold(({ interrupt }) => interrupt())],
 };
 
 const VERDICTS: Readonly<Record<string, Attempt>> = {
-  "passed crash": ["leader-crash"],
-  "passed demo": ["demo"],
-  "passed drain": ["node-drain"],
+  "passed crash": ["etcd/leader-crash"],
+  "passed demo": ["etcd/demo"],
+  "passed drain": ["nodes/node-drain"],
   "passed runbook": ["runbooks/replace-member"],
-  "passed without DNS": ["network/workers-cut-off"],
+  "passed without DNS": ["network/all-workers-partition"],
   "passed with a limit of its step": ["outages/datadog-2023"],
-  "passed backup": ["backup-rehearsal"],
-  "slow election": ["leader-crash", { traits: SLOW_ELECTION }],
-  "blocked drain": ["node-drain", { prepare: (world) => forbidDisruptions(world.cluster()) }],
+  "passed backup": ["data/etcd-restore"],
+  "slow election": ["etcd/leader-crash", { traits: SLOW_ELECTION }],
+  "blocked drain": ["nodes/node-drain", { prepare: (world) => forbidDisruptions(world.cluster()) }],
   "still down": [
-    "node-drain",
+    "nodes/node-drain",
     {
       set: { node: "w-1" },
       prepare: (world) => addPolicyEngine(world.cluster()),
       before: ({ world }) => setFailurePolicy(world.cluster(), "Fail"),
     },
   ],
-  "still broken": ["leader-crash", failing("member.start", "the disk of cp-1 is full")],
+  "still broken": ["etcd/leader-crash", failing("member.start", "the disk of cp-1 is full")],
   "one replica": ["application/worker-loss", { traits: SLOW_PODS, prepare: withCart }],
   "twenty workloads": [
     "application/pod-crash",
@@ -215,15 +218,15 @@ export const RESULTS: Readonly<Record<string, () => Promise<ShownResult>>> = {
   ),
   "failed suite": () =>
     showSuite([
-      ["demo"],
+      ["etcd/demo"],
       ["application/worker-loss", { traits: SLOW_PODS, prepare: withCart }],
-      ["apiserver-kill"],
+      ["control-plane/apiserver-crash"],
     ]),
-  "incomplete suite": () => showSuite([["leader-crash"]], ["node-drain"]),
+  "incomplete suite": () => showSuite([["etcd/leader-crash"]], ["nodes/node-drain"]),
   exercise: () => showExercise(ENGLISH),
   "exercise in Chinese": () => showExercise(CHINESE),
   "failure in Chinese": async () =>
-    showRun(await fold(["leader-crash", { traits: SLOW_ELECTION }], CHINESE), CHINESE),
+    showRun(await fold(["etcd/leader-crash", { traits: SLOW_ELECTION }], CHINESE), CHINESE),
 };
 
 /** At 80 columns, without the random parts of ids. */

@@ -11,7 +11,7 @@ const down: Residue = {
 };
 
 function runWith(found: Residue, from: "run.started" | "step.injected") {
-  return drill("leader-crash", {
+  return drill("etcd/leader-crash", {
     before: ({ target, events }) => ({
       target: {
         ...target,

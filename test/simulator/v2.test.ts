@@ -221,7 +221,7 @@ test("a supplied watcher without its rights is left out, and named", async () =>
 
 test("a real node is not held longer while no probe watches customers", async () => {
   const set = { hold: "until-recovered", service: "none" };
-  const { outcome, summary } = await drill("nodes/worker-poweroff", {
+  const { outcome, summary } = await drill("nodes/power-loss", {
     set,
     isApproved: true,
     environment: "staging",
@@ -231,11 +231,11 @@ test("a real node is not held longer while no probe watches customers", async ()
 });
 
 test("replicas are missing from the fault on, not from when Kubernetes notices", async () => {
-  expect((await drill("managed/worker-lost")).summary).toMatch(/Replicas recovered 7\d/);
+  expect((await drill("managed/worker-partition")).summary).toMatch(/Replicas recovered 7\d/);
 });
 
 test.each([
-  ["etcd-snapshot-restore", /Firedrill's recovery procedure began .+ after the fault/],
+  ["etcd/snapshot-restore", /Firedrill's recovery procedure began .+ after the fault/],
   ["runbooks/lost-quorum", /The team's runbook began .+ after the fault/],
 ])("%s says: %s", async (name, words) => {
   expect((await drill(name)).summary).toMatch(words);
@@ -276,11 +276,11 @@ test.each(["disposable", "staging"] as const)(
 );
 
 test("a restore compares the keys", async () => {
-  const checks = listEvents(await drill("etcd-snapshot-restore"), "assertion.checked");
+  const checks = listEvents(await drill("etcd/snapshot-restore"), "assertion.checked");
   expect(checks.at(-1)).toMatchObject({ assertion: "keys-kept", phase: "after", ok: true });
 });
 
-test.each(["apiserver-kill", "apiserver-pause"])(
+test.each(["control-plane/apiserver-crash", "control-plane/apiserver-freeze"])(
   "a real cluster's few samples never pass %s without failover",
   async (name) => {
     for (let seed = 1; seed <= 6; seed++) {
@@ -337,7 +337,7 @@ test("an optional objective does without a probe that has nothing to ask, but a 
   ).toBe("inconclusive");
 });
 
-test.each(["leader-crash", "etcd-member-pause", "apiserver-kill"])(
+test.each(["etcd/leader-crash", "etcd/leader-freeze", "control-plane/apiserver-crash"])(
   "%s passes on a healthy real cluster with its short hold",
   async (name) => {
     for (let seed = 1; seed <= 3; seed++) {
@@ -356,7 +356,7 @@ test.each(["none", "demo/web"])(
   "a StatefulSet that is lost with its node doesn't pass unseen (service: %s)",
   async (service) => {
     const prepare: Scenario["prepare"] = (world) => addCart(world.cluster(), "statefulsets");
-    const { outcome, summary } = await drill("managed/worker-lost", {
+    const { outcome, summary } = await drill("managed/worker-partition", {
       set: { node: "w-1", service },
       prepare,
     });
@@ -381,7 +381,7 @@ test.each([
   [Infinity, "refused", "guard.checked"],
 ])("%d lost connections never drop the customers' probe", async (resets, outcome, event) => {
   let left = resets;
-  const done = await drill("managed/worker-lost", {
+  const done = await drill("managed/worker-partition", {
     before: ({ target }) => {
       const kube = target.kube as KubeClient;
       const list: KubeClient["list"] = async (kind, ...rest) => {
@@ -398,7 +398,7 @@ test.each([
 });
 
 test("the wait for the probing pod is announced with its limit", async () => {
-  const { events } = await drill("managed/worker-lost");
+  const { events } = await drill("managed/worker-partition");
   const placed = events.findIndex(({ type }) => type === "probe.placed");
   expect(JSON.stringify(events.slice(0, placed))).toContain("up to 2 min for each probing pod");
 });

@@ -12,19 +12,24 @@ const WEAKNESSES: readonly (readonly [
   reason: RegExp,
 ])[] = [
   [
-    "leader-crash",
+    "etcd/leader-crash",
     "a slow election",
     { traits: { electionTimeoutMs: 5500 } },
     /^"etcd-write" had not recovered .*limit 5 s/,
   ],
   [
-    "apiserver-kill",
+    "control-plane/apiserver-crash",
     "a balancer without checks",
     { traits: { balancerCheckMs: Infinity } },
     /"api-read" had not recovered .*limit 3 s/,
   ],
-  ["scheduler-failover", "a long lease", { traits: { leaseMs: 35_000 } }, /limit 30 s/],
-  ["pod-kill", "a pod that starts slowly", { traits: { podStartMs: 65_000 } }, /limit 60 s/],
+  ["control-plane/scheduler-crash", "a long lease", { traits: { leaseMs: 35_000 } }, /limit 30 s/],
+  [
+    "workloads/pod-loss",
+    "a pod that starts slowly",
+    { traits: { podStartMs: 65_000 } },
+    /limit 60 s/,
+  ],
   [
     "databases/patroni",
     "a lagging replica",
@@ -46,7 +51,7 @@ test.each(WEAKNESSES)("%s passes, and fails with %s", async (name, _weakness, sc
 });
 
 test("the recovery time is that of the model's election", async () => {
-  const run = await drill("leader-crash");
+  const run = await drill("etcd/leader-crash");
   const faultMs =
     (listEvents(run, "run.started")[0]?.monoAnchorMs ?? 0) +
     (listEvents(run, "step.injected")[0]?.faultAtMs ?? 0);
@@ -57,7 +62,7 @@ test("the recovery time is that of the model's election", async () => {
 });
 
 test("acknowledged writes that vanish are counted, and fail the run", async () => {
-  const run = await drill("leader-crash", {
+  const run = await drill("etcd/leader-crash", {
     onEvent: at("step.undone", ({ world }) => {
       const keys = [...(world.cluster().etcd.members.get("cp-1")?.data?.kv.keys() ?? [])];
       for (const prefix of keys.slice(-7))
@@ -73,14 +78,14 @@ test("a fault that something else ends is inconclusive", async () => {
       applyFake(world.cluster(), { op: "member.start", member: "cp-1" }),
     ),
   );
-  expect(await drill("leader-crash", { onEvent: restart })).toMatchObject({
+  expect(await drill("etcd/leader-crash", { onEvent: restart })).toMatchObject({
     outcome: "inconclusive",
     exitCode: 3,
   });
 });
 
 test("stopWhen ends a long outage, and undoes the fault", async () => {
-  const run = await drill("quorum-lost-and-back", { set: { hold: "5m" } });
+  const run = await drill("etcd/majority-stop", { set: { hold: "5m" } });
   expect(run).toMatchObject({
     outcome: "aborted",
     exitCode: 5,
@@ -91,7 +96,7 @@ test("stopWhen ends a long outage, and undoes the fault", async () => {
 });
 
 test("a timer that fires while the runner lives voids the result", async () => {
-  const run = await drill("leader-crash", {
+  const run = await drill("etcd/leader-crash", {
     before: ({ target }) => {
       const delays = [7900];
       return {
@@ -107,7 +112,7 @@ test("a timer that fires while the runner lives voids the result", async () => {
   expect([run.outcome, listEvents(run, "deadman.lapsed").length]).toEqual(["inconclusive", 1]);
 });
 
-test.each(["leader-crash", "sites/postgres-switchover", "cluster-rebuild"])(
+test.each(["etcd/leader-crash", "sites/postgres-switchover", "data/cluster-rebuild"])(
   "the seed alone decides a run of %s",
   async (name) => {
     const trace = async (seed: number) =>

@@ -25,7 +25,7 @@ const LONGEST_MS = 20 * 60_000;
 
 /** Expected `plan` refusals of playbooks that can't run on these machines. */
 const REFUSED: Readonly<Record<string, string>> = {
-  "api-nospace": "quota is 2 GiB",
+  "control-plane/quota-full": "quota is 2 GiB",
   "application/pod-crash": "disposable",
   "application/rollback": "disposable",
   "application/rolling-restart": "disposable",
@@ -33,44 +33,46 @@ const REFUSED: Readonly<Record<string, string>> = {
   "application/store-crash": "disposable",
   "application/worker-drain": "disposable",
   "application/worker-loss": "disposable",
-  "changes/change": "has no command",
-  "cluster-rebuild": "can't target an existing cluster",
+  "custom/change": "has no command",
+  "data/cluster-rebuild": "can't target an existing cluster",
   "disks/disk-full": "shares its file system",
   "disks/disk-stall": "shares its file system",
   "outages/patroni-2026": "shares its file system",
-  "etcd-nospace": "quota is 2 GiB",
-  "nodes/node-lost": "can be frozen",
-  "nodes/node-lost-with-volumes": "power.isOff",
+  "etcd/quota-full": "quota is 2 GiB",
+  "nodes/node-freeze": "can be frozen",
+  "nodes/volume-node-loss": "power.isOff",
   "maintenance/upgrade-rehearsal": "cannot be upgraded",
   "outages/grafana-2020": "can be frozen",
   "outages/policy-reports-2023": "quota is 2 GiB",
   "outages/spotify-2018": "can't target an existing cluster",
 };
 const ONLY_DISPOSABLE = new Set([
-  "api-overload",
+  "control-plane/api-overload",
   "outages/jetstack-2019",
   "outages/skyscanner-2021",
 ]);
-/** These need a person, an Alertmanager or a stored backup, which test/e2e supplies. */
-const IN_E2E = new Set(["alarm-reaches-somebody", "backup-rehearsal", "manual"]);
+/** These need a person or an Alertmanager, which test/e2e supplies. */
+const IN_E2E = new Set(["monitoring/alarm-delivery", "custom/manual"]);
 const SETTINGS: Readonly<Record<string, readonly string[]>> = {
   // The flood stops growing once it is felt, and 8 clients aren't always enough for that.
-  "api-overload": ["clients=64", "hold=2s"],
-  "managed/volume-node-lost": ["hold=5s"],
-  "managed/zone-cut-off": ["zone=site-0"],
+  "control-plane/api-overload": ["clients=64", "hold=2s"],
+  "managed/volume-node-partition": ["hold=5s"],
+  "managed/zone-partition": ["zone=site-0"],
   // No probe watches customers here, so only a fixed hold lasts until the pods have moved.
-  "nodes/worker-poweroff": ["hold=2m"],
-  "nodes/zone-lost": ["hold=2m"],
+  "nodes/power-loss": ["hold=2m"],
+  "nodes/zone-loss": ["hold=2m"],
   "outages/reddit-2023": ["hold=5s"],
   "outages/skyscanner-2021": [`namespace=${NAMESPACE}`],
   "outages/zalando-2019": ["hold=5s"],
 };
 
 /** A failure of these may leave no cluster for the others. */
-const isRisky = (name: string): boolean => /restore|demo|new-cluster|certificate/.test(name);
+const isRisky = (name: string): boolean =>
+  /restore|total-loss|demo|new-cluster|certificate/.test(name);
 // Playbooks about the user's data run in the suite "data", and runbooks and sites in theirs.
 const names = (await shippedNames(SHIPPED_PLAYBOOKS))
-  .filter((name) => !/^(suites|data|databases|runbooks|sites)\//.test(name) && !IN_E2E.has(name))
+  .filter((name) => name in REFUSED || !/^(suites|data|databases|runbooks|sites)\//.test(name))
+  .filter((name) => !IN_E2E.has(name))
   .toSorted((a, b) => Number(isRisky(a)) - Number(isRisky(b)));
 
 /** Gives the cluster zones and an application, named unlike the playbooks' defaults. */
@@ -156,8 +158,8 @@ function sweep(machines: Machines): void {
     };
     await lab.whole();
     spreadPods(machines);
-    using _volume = name === "managed/volume-node-lost" ? offerVolume(machines) : null;
-    using _room = name === "node-offline" ? openControlPlane(machines) : null;
+    using _volume = name === "managed/volume-node-partition" ? offerVolume(machines) : null;
+    using _room = name === "nodes/node-loss" ? openControlPlane(machines) : null;
     if (name in REFUSED) expect(await firedrill(["plan"], EXIT.refused)).toContain(REFUSED[name]);
     else if (ONLY_DISPOSABLE.has(name)) {
       expect(await firedrill(["plan"], EXIT.refused)).toMatch(/disposable|staging/);

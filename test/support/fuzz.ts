@@ -71,9 +71,9 @@ function renderAnyProblems(parsed: object, text: string): void {
 export const FORMATS: Readonly<Record<string, Format>> = {
   playbooks: {
     samples: [
-      "leader-crash",
-      "alarm-reaches-somebody",
-      "metrics-after-crash",
+      "etcd/leader-crash",
+      "monitoring/alarm-delivery",
+      "monitoring/etcd-metrics",
       "databases/patroni",
     ].map((name) => readShipped(`playbooks/${name}.yaml`)),
     read: (bytes) =>

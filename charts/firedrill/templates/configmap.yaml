@@ -24,7 +24,7 @@
 {{- end }}
 {{- end }}
 {{- if not $values.playbooks.run }}
-{{- $problems = append $problems "playbooks.run: name a playbook, such as pod-kill" }}
+{{- $problems = append $problems "playbooks.run: name a playbook, such as workloads/pod-loss" }}
 {{- end }}
 {{- if gt (len (pick $values.playbooks "configMap" "git" "oci")) 1 }}
 {{- $problems = append $problems "playbooks: set only one of configMap, git and oci" }}

@@ -29,7 +29,7 @@ test.each([
 
 test("the service probe changes a playbook's subject only when a Service is named", async () => {
   const subjects = async (set: Record<string, string>) =>
-    (await load(set, "managed/worker-lost")).map((each) => subjectField(each).subject);
+    (await load(set, "managed/worker-partition")).map((each) => subjectField(each).subject);
   expect(await subjects({ probeImage: "mirror.test/node:24" })).toEqual(["watch=demo"]);
   expect(await subjects({ service: "shop/web" })).toEqual(["service=shop/web watch=demo"]);
 });

@@ -3,6 +3,7 @@ import type { Plan } from "../../core/plan.ts";
 import type { Playbook, Problem, Registry } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
 import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
+import { storedKey } from "../../playbook/moved.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
 import { say, type Text } from "../../text/say.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
@@ -120,7 +121,7 @@ export async function parseAll(
     code: "unknown-parameter",
   } as const;
   const problems = Object.keys(unused)
-    .filter((name) => !known.has(name) && !qualified.has(name))
+    .filter((name) => !known.has(name) && !qualified.has(storedKey(name)))
     .map((name) => ({
       ...at,
       message: `no parameter "${name}" in any of the playbooks`,

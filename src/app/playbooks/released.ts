@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
+import { releasedName } from "../../playbook/moved.ts";
 import type { PlaybookText, PlaybookTexts } from "../../playbook/read.ts";
 import { sha256 } from "../../util/digest.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
@@ -15,7 +16,7 @@ export function archivePath(version: ArchivedVersion): string {
   return packageFile(`playbooks/released-${version}.json.br`);
 }
 
-/** The texts by name, such as "nodes/node-lost". Suites are left out: no digest covers them. */
+/** The texts by released name, such as "pod-kill". Suites are left out: no digest covers them. */
 export function readReleasedPlaybooks(version: ArchivedVersion): ReadonlyMap<string, string> {
   const json = brotliDecompressSync(readFileSync(archivePath(version))).toString();
   return new Map(Object.entries(JSON.parse(json) as Record<string, string>));
@@ -35,7 +36,7 @@ export function restorePlannedText(
     if (current.sha256 === digest) return current;
     const name = nameInPackage(current.file, cwd).replace(/\.yaml$/, "");
     for (const version of ARCHIVED_VERSIONS) {
-      const text = readReleasedPlaybooks(version).get(name);
+      const text = readReleasedPlaybooks(version).get(releasedName(name));
       if (text === undefined || sha256(text) !== digest) continue;
       sources.set(current.file, text);
       notes.push(

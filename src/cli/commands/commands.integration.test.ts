@@ -115,8 +115,8 @@ test("bundled playbooks resolve by name from any folder, and their names do not 
     readonly file: string;
   }[];
   const files = {
-    "leader-crash": "firedrill/playbooks/leader-crash.yaml",
-    "nodes/node-lost": "firedrill/playbooks/nodes/node-lost.yaml",
+    "leader-crash": "firedrill/playbooks/etcd/leader-crash.yaml",
+    "nodes/node-freeze": "firedrill/playbooks/nodes/node-freeze.yaml",
   };
   for (const [name, file] of Object.entries(files)) {
     expect(rows).toContainEqual(expect.objectContaining({ name, file }));
@@ -139,8 +139,8 @@ test("bundled playbooks resolve by name from any folder, and their names do not 
 test("a typo or a path from another checkout gets the right name as a suggestion", async () => {
   for (const [typed, meant] of [
     ["leadr-crash", "leader-crash"],
-    ["playbooks/leader-crash.yaml", "leader-crash"],
-    ["node-lost", "nodes/node-lost"],
+    ["playbooks/etcd/leader-crash.yaml", "leader-crash"],
+    ["node-lost", "nodes/node-freeze"],
   ] as const)
     expect(await run(validate, [typed]), typed).toMatchObject({
       code: 2,
@@ -158,12 +158,12 @@ test("a user's playbook shadows a bundled one with a note, and the bundled one s
     );
   }
   expect(await run(validate, ["firedrill/playbooks/leader-crash"])).toMatchObject({
-    out: "ok  firedrill/playbooks/leader-crash.yaml\n1 playbook, no problems\n",
+    out: "ok  firedrill/playbooks/etcd/leader-crash.yaml\n1 playbook, no problems\n",
     err: expect.stringMatching(EXAMPLE_VALUES) as string,
   });
   // A folder without playbooks does not shadow the name.
   mkdirSync(join(cwd, "demo"));
-  expect((await run(validate, ["demo"])).out).toContain("ok  firedrill/playbooks/demo.yaml\n");
+  expect((await run(validate, ["demo"])).out).toContain("ok  firedrill/playbooks/etcd/demo.yaml\n");
 });
 
 test("a suite can mix bundled and custom playbooks", async () => {
@@ -172,7 +172,7 @@ test("a suite can mix bundled and custom playbooks", async () => {
     "apiVersion: firedrill.dev/v1\nkind: Suite\nmetadata: { name: s, title: S }\nspec: { playbooks: [a, leader-crash] }\n";
   write("mine/suite.yaml", suite);
   expect((await run(validate, ["mine/suite.yaml"])).out).toBe(
-    "ok  mine/a.yaml\nok  firedrill/playbooks/leader-crash.yaml\n2 playbooks, no problems\n",
+    "ok  mine/a.yaml\nok  firedrill/playbooks/etcd/leader-crash.yaml\n2 playbooks, no problems\n",
   );
 });
 
@@ -347,7 +347,7 @@ test("init prompts for the source on a terminal and accepts an empty answer", as
 });
 
 test("init --from writes a valid copy of a bundled playbook", async () => {
-  expect((await run(init, ["--from", "nodes/node-lost"])).out).toContain(
+  expect((await run(init, ["--from", "nodes/node-freeze"])).out).toContain(
     "firedrill run playbooks/node-lost.yaml\n",
   );
   expect(readFileSync(join(cwd, "playbooks/node-lost.yaml"), "utf8")).toMatch(
@@ -358,7 +358,7 @@ test("init --from writes a valid copy of a bundled playbook", async () => {
   );
   expect(await run(init, ["--from", "node-lost"])).toMatchObject({
     code: "USAGE",
-    err: expect.stringContaining('"nodes/node-lost"') as string,
+    err: expect.stringContaining('"nodes/node-freeze"') as string,
   });
 });
 

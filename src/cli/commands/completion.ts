@@ -4,7 +4,6 @@ import { loadRegistry } from "../../app/registry.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
-import { VARIANTS } from "../../playbook/variants.ts";
 import { say } from "../../text/say.ts";
 import { type Command, type CommandHelp, type FullHelp, parseOptions } from "../command.ts";
 import { expectPositionals } from "../parse-flags.ts";
@@ -60,7 +59,7 @@ async function printScript(
   const ids = [...registry.drills, ...registry.assertions, ...registry.probes]
     .map(({ id }) => id)
     .toSorted();
-  const shipped = [...(await shippedNames(SHIPPED_PLAYBOOKS)), ...VARIANTS.keys()];
+  const shipped = await shippedNames(SHIPPED_PLAYBOOKS);
   const playbooks = { words: shipped, files: true };
   const only = (known: readonly string[]) => ({ words: [...new Set(known)], files: false });
   const words = {

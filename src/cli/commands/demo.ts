@@ -50,7 +50,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const language = await languageFor(io, help, options);
   const registry = await loadRegistry();
   const json = options.on("json");
-  const playbooks = await loadPlaybooks(io, [`${SHIPPED_PREFIX}demo`], registry, {}, json);
+  const playbooks = await loadPlaybooks(io, [`${SHIPPED_PREFIX}etcd/demo`], registry, {}, json);
   if (playbooks === null) return EXIT.bug;
   const seed = options.text("seed");
   const done = await runMany(io, {
@@ -76,7 +76,7 @@ function nextSteps({ env }: Io, language: Language): string {
   const firedrill = env["npm_command"] === "exec" ? "npx firedrill" : "firedrill";
   const steps = [
     ["list", say`choose your next playbook`],
-    ["plan leader-crash", say`what a drill would do, and how it would be undone`],
+    ["plan etcd/leader-crash", say`what a drill would do, and how it would be undone`],
     ["up --name lab", say`a cluster of your own to drill`],
     ["init", say`write your first playbook`],
   ] as const;

@@ -31,7 +31,7 @@ export const help: CommandHelp = {
     { line: "firedrill explain rto", what: "a term used in playbooks and reports" },
     { line: "firedrill explain spec.guards", what: "the fields of a part of the playbook" },
     {
-      line: "firedrill explain leader-crash",
+      line: "firedrill explain etcd/leader-crash",
       what: "a playbook that comes with Firedrill, with its text",
     },
   ],

@@ -66,7 +66,7 @@ export const help: CommandHelp = {
   examples: [
     { line: "firedrill init", what: "write a first playbook in the current folder" },
     {
-      line: "firedrill init --from nodes/node-lost",
+      line: "firedrill init --from nodes/node-freeze",
       what: "a copy to change: playbooks/node-lost.yaml",
     },
     {

@@ -8,7 +8,8 @@ import type { TargetChoice } from "../../app/target/use-target.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
-import { readShipped } from "../../playbook/shipped.ts";
+import { releasedName } from "../../playbook/moved.ts";
+import { readShipped, SUPERSEDED } from "../../playbook/shipped.ts";
 import { oneLine } from "../../report/html/escape.ts";
 import { targetTypes } from "../../targets/index.ts";
 import { ifMissing } from "../../util/attempt.ts";
@@ -22,7 +23,7 @@ export const help: CommandHelp = {
   name: "list",
   usage: "[options] [FOLDER | drills | assertions | probes | targets | rules]",
   intro:
-    "Lists your playbooks, and 20 built-in ones with the question that each answers. It can " +
+    "Lists your playbooks, and the main built-in ones with the question that each answers. It can " +
     "also list drills, assertions, probes, targets and rules.",
   details:
     "Commands accept the listed names from any folder. Your own file takes precedence over a " +
@@ -30,6 +31,7 @@ export const help: CommandHelp = {
     "A playbook fits a target that has the access, size and environment it needs. `firedrill " +
     "plan` also checks permissions, workloads and backups.\n\n" +
     "In a pipe or with --json, a plain `list` prints only playbooks/ if that folder exists. " +
+    "There, --all keeps the names that playbooks had in 0.5, which still work. " +
     "To list a folder called drills, write ./drills.",
   options: [
     { flag: "all", description: "every playbook and suite, with title and cadence" },
@@ -58,10 +60,11 @@ export const help: CommandHelp = {
   ],
 };
 
-/** Listed first. */
-const STARTERS: ReadonlySet<string> = new Set(["demo", "leader-crash"]);
+/** Listed first for scripts. */
+const STARTERS: ReadonlySet<string> = new Set(["etcd/demo", "etcd/leader-crash"]);
 
 type Row = Readonly<Record<string, string>>;
+type ShippedRow = Row & { readonly name: string };
 
 interface Section {
   /** Shown only if there are several sections. */
@@ -134,7 +137,8 @@ async function playbookSections(
   const yours = rows === null ? [] : [{ heading: "Yours:", ...section(rows, io) }];
   if (options.on("all") || (options.on("json") && !options.on("questions"))) {
     const all = await shippedRows(registry, isCheckout ? "playbooks/" : SHIPPED_PREFIX, fit);
-    return [...yours, { heading: "With Firedrill:", ...section(all, io) }];
+    const shown = io.isTTY && !options.on("json") ? rowsForPeople(all) : rowsForScripts(all);
+    return [...yours, { heading: "With Firedrill:", ...section(shown, io) }];
   }
   const questions = questionRows(
     fit === null ? [] : await readShipped(SHIPPED_PLAYBOOKS, registry),
@@ -190,12 +194,9 @@ async function shippedRows(
   registry: Registry,
   folder: string,
   fit: Fit | null,
-): Promise<readonly Row[]> {
+): Promise<readonly ShippedRow[]> {
   const all = await readShipped(SHIPPED_PLAYBOOKS, registry);
-  const ordered = all.toSorted(
-    (a, b) => Number(STARTERS.has(b.name)) - Number(STARTERS.has(a.name)),
-  );
-  return ordered.map(({ name, cadence, title, playbook }) => ({
+  return all.map(({ name, cadence, title, playbook }) => ({
     name,
     file: `${folder}${name}.yaml`,
     cadence,
@@ -204,10 +205,25 @@ async function shippedRows(
   }));
 }
 
+function rowsForPeople(rows: readonly ShippedRow[]): readonly Row[] {
+  return rows.filter(({ name }) => !SUPERSEDED.has(name));
+}
+
+/** Scripts pick playbooks by name, so they get every row, with its released name and order. */
+function rowsForScripts(rows: readonly ShippedRow[]): readonly Row[] {
+  const rank = (name: string): number =>
+    STARTERS.has(name) ? 0 : releasedName(name).split("/").length;
+  return rows
+    .map((row) => ({ ...row, name: releasedName(row.name), displayName: row.name }))
+    .toSorted((a, b) => rank(a.displayName) - rank(b.displayName) || (a.name < b.name ? -1 : 1));
+}
+
 /** Column headers appear only on a terminal, because scripts parse these lines. */
 function table(body: readonly Row[], withHeaders: boolean): string {
-  // Users type the name, so the file column is only for JSON output.
-  const columns = Object.keys(body[0] ?? {}).filter((column) => column !== "file");
+  // Users type the name, so the file and the display name are only for JSON output.
+  const columns = Object.keys(body[0] ?? {}).filter(
+    (column) => column !== "file" && column !== "displayName",
+  );
   const rows = withHeaders
     ? [Object.fromEntries(columns.map((column) => [column, column.toUpperCase()])), ...body]
     : body;

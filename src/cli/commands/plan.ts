@@ -58,9 +58,9 @@ export const help: CommandHelp = {
     { flag: "verbose", description: "print commands in full" },
   ],
   examples: [
-    { line: "firedrill plan leader-crash", what: "see what would happen" },
+    { line: "firedrill plan etcd/leader-crash", what: "see what would happen" },
     {
-      line: "firedrill plan --target local:lab --out plan.json leader-crash",
+      line: "firedrill plan --target local:lab --out plan.json etcd/leader-crash",
       what: "save a plan to run later",
     },
     {

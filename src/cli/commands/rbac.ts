@@ -77,11 +77,11 @@ export const help: CommandHelp = {
   ],
   examples: [
     {
-      line: "firedrill rbac pod-kill --service-account firedrill/runner | kubectl apply -f -",
+      line: "firedrill rbac workloads/pod-loss --service-account firedrill/runner | kubectl apply -f -",
       what: "an account that can run this playbook, and no other",
     },
     {
-      line: "firedrill rbac pod-kill coredns-outage --set pod-kill.namespace=shop --group sre",
+      line: "firedrill rbac workloads/pod-loss network/dns-outage --set workloads/pod-loss.namespace=shop --group sre",
       what: "two playbooks, with a parameter for only one of them",
     },
     {
@@ -93,7 +93,7 @@ export const help: CommandHelp = {
       what: "a read-only role for a weekly check",
     },
     {
-      line: "firedrill rbac leader-crash --sudoers ops",
+      line: "firedrill rbac etcd/leader-crash --sudoers ops",
       what: "for a file in /etc/sudoers.d on every node",
     },
   ],

@@ -119,9 +119,9 @@ export const help: CommandHelp = extendHelp({
     { flag: "verbose", description: "print every command and check, and the whole result" },
   ],
   examples: [
-    { line: "firedrill run leader-crash", what: "crash the leader of a disposable cluster" },
+    { line: "firedrill run etcd/leader-crash", what: "crash the leader of a disposable cluster" },
     {
-      line: "firedrill up --name lab && firedrill run --target local:lab --set hold=5s leader-crash",
+      line: "firedrill up --name lab && firedrill run --target local:lab --set hold=5s etcd/leader-crash",
       what: "the same on a cluster that keeps running",
     },
     {
@@ -136,9 +136,9 @@ export const help: CommandHelp = extendHelp({
       line: "firedrill run --target kind --upgrade-from ./old --deploy ./chart suites/application",
       what: "the same, after measuring the upgrade from an old release",
     },
-    { line: "firedrill run --repeat 5 --seed 7 leader-crash", what: "five measured runs" },
+    { line: "firedrill run --repeat 5 --seed 7 etcd/leader-crash", what: "five measured runs" },
     {
-      line: "firedrill run --repeat 5 --compare s3://drills/shop leader-crash",
+      line: "firedrill run --repeat 5 --compare s3://drills/shop etcd/leader-crash",
       what: "fail if they are worse than those of the main branch",
     },
     { line: "firedrill run --plan exercise.json --step", what: "an exercise, drill by drill" },

@@ -43,7 +43,7 @@ export const help: CommandHelp = {
   examples: [
     { line: "firedrill validate playbooks", what: "checks every playbook in the folder" },
     {
-      line: "firedrill validate leader-crash.yaml --set hold=5s",
+      line: "firedrill validate etcd/leader-crash --set hold=5s",
       what: "checks one playbook with a parameter set",
     },
     { line: "firedrill validate restore-etcd.md --set node=cp1", what: "checks a runbook" },

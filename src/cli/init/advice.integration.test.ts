@@ -32,7 +32,7 @@ test.each([
   ],
   ["database-failover", /cluster: "db".*run \S+ --target cluster:NAME/s],
   ["dependency-lost", /address: "".*run \S+ --target/s],
-  ["managed/worker-lost", /run \S+ --target/],
+  ["managed/worker-partition", /run \S+ --target/],
   ["backup-rehearsal", /backup: ".*run \S+\n$/s],
   ["pod-kill", /run \S+\n.*disposable cluster/s],
 ])("init --from %s says what is missing and where it runs", async (name, expected) => {
@@ -42,10 +42,10 @@ test.each([
 test("a copy has no example owner, and its path is quoted", async () => {
   const cwd = folder();
   const { out } = await invokeCli(cwd, "init", "--from", "pod-kill", "my drills");
-  expect(out).toContain("plan 'my drills/playbooks/pod-kill.yaml'");
-  expect(readFileSync(join(cwd, "my drills/playbooks/pod-kill.yaml"), "utf8")).not.toMatch(
-    /^ +owner:/m,
-  );
+  expect(out).toContain("plan 'my drills/playbooks/workloads/pod-loss.yaml'");
+  expect(
+    readFileSync(join(cwd, "my drills/playbooks/workloads/pod-loss.yaml"), "utf8"),
+  ).not.toMatch(/^ +owner:/m);
 });
 
 test("every shipped playbook has next steps", async () => {

@@ -1,13 +1,12 @@
 // Copies bundled playbooks for the user to edit.
 import { readFile } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import { createError } from "../../core/errors.ts";
 import type { Environment } from "../../core/target/environment.ts";
-import { shippedNames } from "../../playbook/shipped.ts";
+import { shippedNames, suggestShipped } from "../../playbook/shipped.ts";
 import { defaultFile } from "../../playbook/variants.ts";
 import { say } from "../../text/say.ts";
-import { suggestFullName } from "../../util/did-you-mean.ts";
 
 /** `header` replaces the line that points to the package's schema. The example owner is dropped. */
 export async function copyShippedPlaybook(typed: string, header: string): Promise<string> {
@@ -16,7 +15,7 @@ export async function copyShippedPlaybook(typed: string, header: string): Promis
     (name) => !name.startsWith("suites/"),
   );
   if (!names.includes(wanted)) {
-    const near = names.find((name) => basename(name) === wanted) ?? suggestFullName(wanted, names);
+    const near = suggestShipped(wanted, names);
     throw createError(
       "USAGE",
       say`there is no built-in playbook "${wanted}"`,

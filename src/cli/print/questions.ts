@@ -1,9 +1,10 @@
 // The first screen of `firedrill list`.
 import type { Fit } from "../../app/playbooks/fit.ts";
 import type { Playbook } from "../../core/playbook.ts";
+import { releasedName } from "../../playbook/moved.ts";
 import { QUESTIONS } from "../../playbook/questions.ts";
 import type { Shipped } from "../../playbook/shipped.ts";
-import { VARIANT, VARIANTS } from "../../playbook/variants.ts";
+import { VARIANTS } from "../../playbook/variants.ts";
 import { oneLine } from "../../report/html/escape.ts";
 import { groupBy } from "../../util/group-by.ts";
 
@@ -11,7 +12,10 @@ type FitColumns = { readonly fits?: "yes" | "no" | "could not check" | ""; reado
 
 interface QuestionRow extends FitColumns {
   readonly topic: string;
+  /** As released, for scripts. */
   readonly name: string;
+  /** AREA/NAME. */
+  readonly displayName: string;
   readonly question: string;
   /** Set if the default variant doesn't fit and this one does. */
   readonly variant?: string;
@@ -33,13 +37,15 @@ export function questionRows(shipped: readonly Shipped[], fit: Fit | null): read
     Object.entries(questions).map(([name, question]) => {
       const variants = [...(VARIANTS.get(name) ?? [])].map(([variant, file], index) => ({
         ...(index > 0 && { variant }),
+        displayName: file,
         ...check(file),
       }));
       return {
         topic,
-        name,
+        name: releasedName(name),
         question,
-        ...(variants.find(({ fits }) => fits === "yes") ?? variants[0] ?? check(name)),
+        ...(variants.find(({ fits }) => fits === "yes") ??
+          variants[0] ?? { displayName: name, ...check(name) }),
       };
     }),
   );
@@ -48,17 +54,13 @@ export function questionRows(shipped: readonly Shipped[], fit: Fit | null): read
 /** Many playbooks are ruled out for the same reason, so reasons are footnotes. */
 export function renderQuestions(rows: readonly QuestionRow[], fit: Fit | null): string {
   const reasons = [...new Set(rows.flatMap(({ fits, why }) => (fits === "no" ? [why] : [])))];
-  const label = ({ name, variant }: QuestionRow): string =>
-    variant === undefined
-      ? `${name}${VARIANTS.has(name) ? " +" : ""}`
-      : `${name} --set ${VARIANT}=${variant}`;
   const mark = ({ fits, why }: QuestionRow): string =>
     ({ yes: "✓", no: String(reasons.indexOf(why) + 1), "could not check": "?", "": "" })[
       fits ?? ""
     ];
-  const width = Math.max(...rows.map((row) => label(row).length));
+  const width = Math.max(...rows.map((row) => row.displayName.length));
   const line = (row: QuestionRow): string =>
-    `${mark(row).padEnd(1)} ${label(row).padEnd(width)}  ${row.question}`;
+    `${mark(row).padEnd(1)} ${row.displayName.padEnd(width)}  ${row.question}`;
   return [
     ...[...groupBy(rows, ({ topic }) => topic)].flatMap(([topic, same]) => [
       `${topic}:`,
@@ -67,7 +69,7 @@ export function renderQuestions(rows: readonly QuestionRow[], fit: Fit | null): 
     "",
     describeMarks(fit),
     ...reasons.map((why, index) => `${index + 1} doesn't fit: ${why}`),
-    "+ has variants: firedrill explain NAME. Every playbook: firedrill list --all\n",
+    "More about one: firedrill explain NAME. Every playbook: firedrill list --all\n",
   ].join("\n");
 }
 

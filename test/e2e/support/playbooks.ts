@@ -5,29 +5,40 @@ import { expect } from "vitest";
 import { type Cli, type Ended, packageDir } from "./cli.ts";
 
 /** These fill etcd's quota, so they need a small one. */
-export const FILLING: readonly string[] = ["api-nospace.yaml", "outages/policy-reports-2023.yaml"];
+export const FILLING: readonly string[] = [
+  "control-plane/quota-full.yaml",
+  "outages/policy-reports-2023.yaml",
+];
 
 /** Playbooks that have their own tests. */
 const ELSEWHERE: ReadonlySet<string> = new Set([
-  "demo.yaml",
-  "leader-crash.yaml",
-  "total-loss-restore.yaml",
-  "manual.yaml",
-  "backup-rehearsal.yaml",
-  "cluster-rebuild.yaml",
-  // The same drill, also on a backup.
+  "etcd/demo.yaml",
+  "etcd/leader-crash.yaml",
+  "etcd/total-loss.yaml",
+  "custom/manual.yaml",
+  "custom/change.yaml",
+  // Needs a backup.
   "outages/spotify-2018.yaml",
   ...FILLING,
   // Needs a thousand nodes and the machine to itself.
-  "api-overload.yaml",
+  "control-plane/api-overload.yaml",
   // Needs Prometheus and Alertmanager.
-  "alarm-reaches-somebody.yaml",
+  "monitoring/alarm-delivery.yaml",
 ]);
 const readPlaybook = (name: string): string =>
   readFileSync(join(packageDir, "playbooks", name), "utf8");
 const needsNodes = (name: string): boolean =>
   /^ {2}target: \{ type: kind/m.test(readPlaybook(name));
-const all = ["", "outages"]
+const all = [
+  "control-plane",
+  "custom",
+  "etcd",
+  "monitoring",
+  "network",
+  "nodes",
+  "outages",
+  "workloads",
+]
   .flatMap((folder) =>
     readdirSync(join(packageDir, "playbooks", folder)).map((name) => join(folder, name)),
   )

@@ -61,13 +61,13 @@ async function refusals(playbook: Playbook, kube: KubeClient | null): Promise<st
 }
 
 test.each([
-  ["pod-kill", {}, { namespace: "shop", selector: "app=cart" }],
-  ["pod-kill", { namespace: "wiki" }, { selector: "app=pages" }],
-  ["pod-kill", { selector: "app=pages" }, { namespace: "wiki" }],
-  ["pod-kill", { namespace: "billing" }, {}],
-  ["pod-kill", { namespace: "typo" }, {}],
-  ["nodes/node-lost", {}, { namespace: "billing" }],
-  ["coredns-outage", {}, { name: "rke2-coredns" }],
+  ["workloads/pod-loss", {}, { namespace: "shop", selector: "app=cart" }],
+  ["workloads/pod-loss", { namespace: "wiki" }, { selector: "app=pages" }],
+  ["workloads/pod-loss", { selector: "app=pages" }, { namespace: "wiki" }],
+  ["workloads/pod-loss", { namespace: "billing" }, {}],
+  ["workloads/pod-loss", { namespace: "typo" }, {}],
+  ["nodes/node-freeze", {}, { namespace: "billing" }],
+  ["network/dns-outage", {}, { name: "rke2-coredns" }],
 ])("%s with %o finds %o", async (name, set, found) => {
   expect(await lookUp(loadShipped(name, set).lookups ?? [], cluster(), signal)).toEqual(found);
 });
@@ -76,21 +76,23 @@ test("defaults that fit stay", async () => {
   const kube = cluster();
   kube.put("deployments", healthyDeployment("demo", "api"));
   kube.put("deployments", healthyDeployment("demo", "web"));
-  expect(await lookUp(loadShipped("pod-kill").lookups ?? [], kube, signal)).toEqual({});
+  expect(await lookUp(loadShipped("workloads/pod-loss").lookups ?? [], kube, signal)).toEqual({});
 });
 
 test("a probe or a late check that selects nothing is refused", async () => {
-  expect(await refusals(loadShipped("pod-kill"), cluster())).toMatch(
+  expect(await refusals(loadShipped("workloads/pod-loss"), cluster())).toMatch(
     /probe "workloads" can't work.*"demo"/,
   );
-  expect(await refusals(loadShipped("apiserver-all-lost"), cluster())).toContain(
+  expect(await refusals(loadShipped("control-plane/api-outage"), cluster())).toContain(
     'no pods in namespace "demo"',
   );
-  expect(await refusals(loadShipped("pod-kill", { namespace: "shop" }), cluster())).toBe("");
+  expect(await refusals(loadShipped("workloads/pod-loss", { namespace: "shop" }), cluster())).toBe(
+    "",
+  );
 });
 
 test("a check of disruption budgets is refused where there is none, but a drain needs none", async () => {
-  const drain = loadShipped("node-drain");
+  const drain = loadShipped("nodes/node-drain");
   expect(await refusals(drain, cluster())).not.toContain("pdb-respected");
   const expectation = drain.after.expect
     .filter(({ assertion }) => assertion === "pdb-respected")
@@ -107,8 +109,8 @@ test("canaries without a node are refused, and the suggested fix works", async (
     spec: { taints: [{ key: "team", value: "a", effect: "NoSchedule" }] },
   } as Node);
   const cure = "tolerations: [{ key: team, operator: Exists }]";
-  expect(await refusals(loadShipped("scheduler-failover"), kube)).toContain(cure);
-  const cured = loadShipped("scheduler-failover", {}, `  canaries: { ${cure} }\n`);
+  expect(await refusals(loadShipped("control-plane/scheduler-crash"), kube)).toContain(cure);
+  const cured = loadShipped("control-plane/scheduler-crash", {}, `  canaries: { ${cure} }\n`);
   const tolerant = { ...kube, canaries: { ...cured.canaries, image: "pause" } };
   expect(await refusals(cured, tolerant)).toBe("");
   expect(canaryPodSpec(tolerant)["tolerations"]).toEqual([{ key: "team", operator: "Exists" }]);
@@ -116,7 +118,7 @@ test("canaries without a node are refused, and the suggested fix works", async (
 
 test("a limit finer than the gentle pace is refused, and the suggested fix works", async () => {
   const paced = (set = {}) =>
-    gentlePace(loadShipped("etcd-snapshot", set), registry, {
+    gentlePace(loadShipped("etcd/snapshot", set), registry, {
       ...memoryTarget(),
       environment: "staging",
     }).playbook;
@@ -154,7 +156,7 @@ test.each([
   "on %s with %o and %j, a limit of 1s becomes %s",
   async (environment, set, more, limit) => {
     expect(
-      (await loadFitted("etcd-snapshot", environment, set, more)).parameters["rto"]?.value,
+      (await loadFitted("etcd/snapshot", environment, set, more)).parameters["rto"]?.value,
     ).toBe(limit);
   },
 );
@@ -169,7 +171,7 @@ test.each([
     kube.put("nodes", {
       metadata: { name: zone, labels: { "topology.kubernetes.io/zone": zone } },
     });
-  expect((await lookUp(loadShipped("nodes/zone-lost").lookups ?? [], kube, signal))["zone"]).toBe(
+  expect((await lookUp(loadShipped("nodes/zone-loss").lookups ?? [], kube, signal))["zone"]).toBe(
     found,
   );
 });

@@ -100,7 +100,7 @@ test.each(Object.entries({ ...DOUBTS, ...DISTURBED }))(
 test("a log shows the phases, and the time left where it is known", async () => {
   const phases = followPhases();
   const [titles, left] = [[] as string[], new Set<string>()];
-  for (const event of await simulateEvents("leader-crash")) {
+  for (const event of await simulateEvents("etcd/leader-crash")) {
     const title = phases.event(event);
     if (title !== null) titles.push(messageText(title).replace(/:.*/, ""));
     left.add(`${titles.at(-1)}: ${messageText(phases.timeLeft() ?? "")}`);
@@ -137,7 +137,7 @@ test.each([
 
 test("the strip's axis marks the fault below the first failure", async () => {
   const strips = liveStrips(ENGLISH);
-  for (const event of await simulateEvents("leader-crash")) strips.event(event);
+  for (const event of await simulateEvents("etcd/leader-crash")) strips.event(event);
   const lines = strips.lines(100);
   const writes = lines.find((line) => line.startsWith("etcd-write")) ?? "";
   expect(writes).toContain("was down for 1.98 s");
@@ -145,7 +145,7 @@ test("the strip's axis marks the fault below the first failure", async () => {
 });
 
 test("every format has the figure and the next step of a finding", async () => {
-  const record = await fold(["leader-crash", { set: { rto: "1s" } }]);
+  const record = await fold(["etcd/leader-crash", { set: { rto: "1s" } }]);
   const { figure, next } = findLead(record.findings ?? []) ?? {};
   expect(next?.commands).toEqual(["firedrill run --target memory:model --set rto=1s leader-crash"]);
   for (const format of ["html", "md", "github", "json", "junit", "ctrf"]) {
@@ -182,7 +182,7 @@ test.each([
 
 test("an undo step is still the recovery until its first command", async () => {
   const phases = followPhases();
-  const starts = (await simulateEvents("demo")).filter(
+  const starts = (await simulateEvents("etcd/demo")).filter(
     (event) => messageText(phases.event(event) ?? "") === "Undo",
   );
   expect(new Set(starts.map(({ type }) => type))).toEqual(new Set(["act"]));

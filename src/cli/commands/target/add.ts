@@ -179,7 +179,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const bySsh = options.on("no-ssh")
     ? ""
     : `, ${proved.length} ${proved.length === 1 ? "machine" : "machines"} reached by SSH`;
-  const withoutPods = proved.length === 0 && nodes > 0 ? "pod-kill" : "leader-crash";
+  const withoutPods = proved.length === 0 && nodes > 0 ? "workloads/pod-loss" : "etcd/leader-crash";
   const nodeNoun = nodes === 1 ? "node" : "nodes";
   const firstPlaybook = byPod === null ? withoutPods : "nodes/kubelet-stop";
   const reached =

@@ -7,7 +7,7 @@ import { parsePlaybook } from "../../../playbook/parse.ts";
 import { traceLimits } from "./limit-origins.ts";
 
 const registry = await loadRegistry();
-const SHIPPED = readFileSync(join(SHIPPED_PLAYBOOKS, "etcd-member-stop.yaml"), "utf8");
+const SHIPPED = readFileSync(join(SHIPPED_PLAYBOOKS, "etcd/leader-stop.yaml"), "utf8");
 const CITED = SHIPPED.replace(/source: .*/, "source: SLA 4");
 
 function trace(text: string, set = {}, fitted = set) {

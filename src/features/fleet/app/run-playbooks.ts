@@ -22,6 +22,7 @@ import { createError, FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { Target } from "../../../core/target/target.ts";
 import type { TargetName } from "../../../core/target/target-type.ts";
+import { storedKey } from "../../../playbook/moved.ts";
 import { waitUntilHealthy } from "../../../runner/health.ts";
 import { planDigest } from "../../../runner/plan/digest.ts";
 import { previewRun } from "../../../runner/plan/preview.ts";
@@ -137,7 +138,7 @@ async function runApproved(
     );
   // The plan was made for this playbook alone, so it is loaded again without its suite's values.
   const own = Object.entries(resolveSettings(fleet, target.name).set).filter(
-    ([name]) => name in saved.plan.parameters || name.startsWith(`${single.name}.`),
+    ([name]) => name in saved.plan.parameters || storedKey(name).startsWith(`${single.name}.`),
   );
   const registry = await loadRegistry();
   const read = await readNamedPlaybooks(io, [single.file], {}, saved.plan);

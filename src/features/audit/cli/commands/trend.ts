@@ -36,7 +36,10 @@ export const help: CommandHelp = {
     LANG_OPTION,
   ],
   examples: [
-    { line: "firedrill report trend leader-crash", what: "one playbook's objectives, run by run" },
+    {
+      line: "firedrill report trend etcd/leader-crash",
+      what: "one playbook's objectives, run by run",
+    },
     {
       line: "firedrill report trend --openmetrics /var/lib/node_exporter/firedrill.prom",
       what: "metrics to alert on, such as firedrill_overdue",

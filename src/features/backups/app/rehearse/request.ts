@@ -83,7 +83,7 @@ const SNAPSHOT_FLAGS: readonly Setting[] = [
 ];
 const KINDS = {
   etcd: {
-    playbook: "backup-rehearsal",
+    playbook: "data/etcd-restore",
     parameters: ["fetch", "kit"],
     flags: ["target", ...SNAPSHOT_FLAGS],
   },
@@ -98,7 +98,7 @@ const KINDS = {
   command: DATABASE,
 } satisfies Readonly<Record<string, Kind>>;
 const REBUILD: Kind = {
-  playbook: "cluster-rebuild",
+  playbook: "data/cluster-rebuild",
   parameters: ["fetch", "kit", "nodeImage", "mirror", "images", "keep"],
   flags: [
     "target",

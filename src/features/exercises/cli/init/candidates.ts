@@ -31,38 +31,38 @@ export function listCandidates(
   });
   return [
     {
-      shipped: "backup-rehearsal",
+      shipped: "data/etcd-restore",
       assumption: say`Our stored etcd backup can be restored.`,
       ...(backups === undefined
         ? { ruledOut: say`no backup was named with --backups` }
         : { set: { backup: backups } }),
       instead: say`To rehearse it separately: firedrill rehearse-backup ${shellWords([backups ?? "PATH"])}`,
     },
-    { shipped: "etcd-snapshot", assumption: say`A new snapshot of etcd can be taken and read.` },
+    { shipped: "etcd/snapshot", assumption: say`A new snapshot of etcd can be taken and read.` },
     {
-      shipped: "pod-kill",
+      shipped: "workloads/pod-loss",
       assumption: say`A killed pod is replaced in time.`,
       tailor: tailorPodKill,
     },
     {
-      shipped: "etcd-leader-move",
+      shipped: "etcd/leader-move",
       assumption: say`Writes continue while etcd's leadership moves.`,
     },
-    { shipped: "scheduler-failover", assumption: say`A standby scheduler takes over.` },
+    { shipped: "control-plane/scheduler-crash", assumption: say`A standby scheduler takes over.` },
     {
-      ...essential("etcd-member-stop"),
+      ...essential("etcd/leader-stop"),
       assumption: say`Writes continue while an etcd member is stopped.`,
     },
     {
-      ...essential("apiserver-kill"),
+      ...essential("control-plane/apiserver-crash"),
       assumption: say`The load balancer routes around a dead API server.`,
     },
     {
-      shipped: "control-plane/etcd-leader-crashed",
+      shipped: "static-pods/etcd-leader-crash",
       assumption: say`No acknowledged write is lost when the etcd leader dies.`,
     },
     {
-      ...essential("node-drain"),
+      ...essential("nodes/node-drain"),
       assumption: say`The other nodes can take a drained node's pods.`,
       tailor: tailorDrain,
       ...(isProduction && {
@@ -70,7 +70,7 @@ export function listCandidates(
       }),
     },
     {
-      ...essential(kube === null ? "etcd-snapshot-restore" : "control-plane-restore"),
+      ...essential(kube === null ? "etcd/snapshot-restore" : "control-plane/restore"),
       assumption: say`The cluster works again after it is restored from a snapshot.`,
       discardsWrites: true,
       ...(isProduction && {

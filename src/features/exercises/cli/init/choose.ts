@@ -1,11 +1,12 @@
 // Picks the drills of a first exercise by planning each against the cluster. Read-only.
-import { basename } from "node:path";
+
 import type { Io } from "../../../../app/io.ts";
 import { fitToTarget, parseAll } from "../../../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../../app/registry.ts";
 import { copyForExercise } from "../../../../cli/init/copy.ts";
 import { errorAndCure, FiredrillError } from "../../../../core/errors.ts";
 import type { Target, TargetFacts } from "../../../../core/target/target.ts";
+import { storedName } from "../../../../playbook/moved.ts";
 import { type Resolved, resolveDrill } from "../../../../runner/plan/resolve-drill.ts";
 import { sentence } from "../../../../text/layout.ts";
 import { distinctTexts } from "../../../../text/lists.ts";
@@ -53,7 +54,7 @@ export async function chooseDrills(
   const notNow: Text[] = [];
   for (const candidate of listCandidates(target, backups)) {
     const { shipped, assumption, discardsWrites } = candidate;
-    const name = basename(shipped);
+    const name = storedName(shipped);
     onProgress(say`planning ${name}`);
     const result = await planCandidate(io, target, facts, candidate);
     if ("reason" in result) leftOut.push(leaveOut(candidate, result.reason));
@@ -112,7 +113,7 @@ async function planVersion(
   { shipped, discardsWrites }: Candidate,
   { text, set }: Tailored,
 ): Promise<Planned> {
-  const file = basename(shipped);
+  const file = storedName(shipped);
   const registry = await loadRegistry();
   const [parsed] = await parseAll(
     io,

@@ -1,7 +1,8 @@
 // The suite of a first exercise. Fields only the user can fill in stay comments, so no placeholder
 // ends up in a report as evidence.
-import { basename } from "node:path";
+
 import type { ExerciseBrief } from "../../../../core/exercise-brief.ts";
+import { storedName } from "../../../../playbook/moved.ts";
 import { oneLine } from "../../../../report/html/escape.ts";
 import { type Language, messageText, say, type Text } from "../../../../text/say.ts";
 import type { Choice } from "./choose.ts";
@@ -33,7 +34,7 @@ export function suiteText(
     ];
   });
   const untested = leftOut.flatMap(({ shipped, assumption }) =>
-    assumption === undefined ? [] : [{ assumption, name: basename(shipped) }],
+    assumption === undefined ? [] : [{ assumption, name: storedName(shipped) }],
   );
   const paths = Object.entries(settings)
     .flatMap(([key, value]) => (value === undefined ? [] : [`    ${key}: ${quoted(value)}\n`]))

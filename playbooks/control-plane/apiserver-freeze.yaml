@@ -1,0 +1,41 @@
+# yaml-language-server: $schema=../../schema/playbook.schema.json
+apiVersion: firedrill.dev/v2
+kind: Playbook
+metadata:
+  name: apiserver-pause
+  title: One API server hangs
+  description: >-
+    A server that hangs is worse than one that is dead: the kernel still accepts connections for it, and nothing
+    answers. Only a health check with a time-out takes it out, and only clients with deadlines leave it.
+  owner: platform-sre
+  cadence: quarterly
+  controls: [soc2:A1.3, iso27001:A.5.30, nist-800-53:CP-4]
+spec:
+  requires: { kubernetes: { apiServers: ">=2" } }
+  parameters:
+    hold: { type: hold, default: auto, description: How long it hangs. }
+    rto: { type: duration, default: 5s, description: The limit of service-through-the-front. }
+  objectives:
+    - id: service-through-the-front
+      rto: ${{ parameters.rto }}
+      probes: [api-read, api-write]
+      source: "The load balancer's health-check window, and a second for a client to give up on its connection"
+    - id: redundancy-back
+      rto: 2m
+      of: redundancyRestored
+      source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 30s, probes: [each-server, watch, api-connect], optional: true }
+  probes:
+    api-read: { type: api-read, every: 50ms, deadline: 1s }
+    api-write: { type: api-write, every: 50ms, deadline: 1s }
+    each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
+  guards: { stopWhen: [{ probe: api-read, downFor: 30s }] }
+  method:
+    - name: Hang an API server
+      drill: apiserver-pause
+      with: { server: one }
+      hold: ${{ parameters.hold }}
+      minHold: 10s
+  after:
+    expect:
+      - { watch-fresh: {}, within: 20s }

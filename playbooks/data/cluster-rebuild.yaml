@@ -1,0 +1,41 @@
+# yaml-language-server: $schema=../../schema/playbook.schema.json
+apiVersion: firedrill.dev/v2
+kind: Playbook
+metadata:
+  name: cluster-rebuild
+  title: The cluster can be rebuilt elsewhere
+  description: >-
+    Builds a sealed copy of the cluster on new nodes, from its snapshot and its kit alone. `firedrill rehearse-backup --rebuild`
+    runs this playbook. Challenges the assumption that the files in the safe are enough.
+  owner: platform-sre
+  cadence: quarterly
+  controls: [soc2:A1.3, iso27001:A.8.13, nist-800-53:CP-9(1)]
+spec:
+  environments: [disposable, staging, production]
+  parameters:
+    backup: { type: string, default: /var/backups/etcd, description: "The backup: a file, a folder whose newest snapshot is taken, s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH." }
+    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series." }
+    ignore: { type: string, default: "", description: "What may be missing or empty, as the report names it, separated by commas." }
+    fetch: { type: string, default: "", description: "A shell command that writes the backup $1 to standard output." }
+    kit: { type: string, default: /var/backups/kit.tar.gz, description: "The keys and files that you keep beside the snapshot; see firedrill kit." }
+    images: { type: string, default: "", description: "Image archives to load onto the nodes, separated by commas." }
+    mirror: { type: string, default: "", description: A registry mirror that the nodes may reach. }
+    nodeImage: { type: string, default: "", description: "Image of the nodes. Empty: kindest/node of the snapshot's release." }
+    keep: { type: boolean, default: false, description: Leave the sealed copy running. }
+  guards: { maxDuration: 2h }
+  sentinel: false
+  baseline: 0s
+  method:
+    - name: Rebuild the cluster on new nodes
+      drill: cluster-rebuild
+      with:
+        from: "${{ parameters.backup }}"
+        maxAge: "${{ parameters.maxAge }}"
+        ignore: "${{ parameters.ignore }}"
+        fetch: "${{ parameters.fetch }}"
+        kit: "${{ parameters.kit }}"
+        images: "${{ parameters.images }}"
+        mirror: "${{ parameters.mirror }}"
+        nodeImage: "${{ parameters.nodeImage }}"
+        keep: "${{ parameters.keep }}"
+  after: { recoveredFor: 1s, soak: 0s }

@@ -1,0 +1,59 @@
+// Paths into the installation select the playbooks that they were released with. Otherwise a job
+// that runs control-plane/ would lose its drills, and gain a restore.
+import { realpath } from "node:fs/promises";
+import { posix, sep } from "node:path";
+import { orUnknown } from "../util/attempt.ts";
+import { FORMER_NAMES, releasedName } from "./moved.ts";
+import { shippedNames } from "./shipped.ts";
+
+/** A path that names one of these folders was written for the current layout. */
+const NEW_AREA = /(^|[{,/])(custom|etcd|monitoring|static-pods|workloads)($|[},/])/;
+
+interface FormerPath {
+  /** The folder of the shipped playbooks, as the path reaches it. */
+  readonly root: string;
+  /** Current names, in the released order. */
+  readonly names: readonly string[];
+  /** Playbooks that only match since they moved. */
+  readonly leftOut: readonly string[];
+  readonly isListing: boolean;
+}
+
+/** Resolves an absolute file, folder or pattern. Null if no move affects it. */
+export async function resolveFormerPath(path: string, shipped: string): Promise<FormerPath | null> {
+  const root = await findRoot(path, shipped);
+  if (root === null) return null;
+  const wanted = path.slice(root.length + 1);
+  if (NEW_AREA.test(wanted)) return null;
+  const all = await shippedNames(shipped);
+  const matched = all
+    .flatMap((name) =>
+      (/^kind($|\/)/.test(wanted) ? (FORMER_NAMES.get(name) ?? []) : [releasedName(name)]).map(
+        (former) => ({ name, file: `${former}.yaml` }),
+      ),
+    )
+    .filter(({ file }) => selects(wanted, file))
+    .toSorted((a, b) => (a.file < b.file ? -1 : 1));
+  if (matched.length === 0) return null;
+  const names = matched.map(({ name }) => name);
+  const leftOut = all.filter((name) => selects(wanted, `${name}.yaml`) && !names.includes(name));
+  if (leftOut.length === 0 && matched.every(({ name, file }) => file === `${name}.yaml`))
+    return null;
+  return { root, names, leftOut, isListing: matched[0]?.file !== wanted };
+}
+
+function selects(wanted: string, file: string): boolean {
+  if (/[*?[{]/.test(wanted)) return posix.matchesGlob(file, wanted);
+  return wanted === "" || file === wanted || file.startsWith(`${wanted}/`);
+}
+
+async function findRoot(path: string, shipped: string): Promise<string | null> {
+  const [parts, real] = [path.split(sep), await realpath(shipped)];
+  for (let length = 2; length <= parts.length; length++) {
+    const folder = parts.slice(0, length).join(sep);
+    const resolved = await orUnknown(realpath(folder));
+    if (resolved === null) break;
+    if (resolved === real) return folder;
+  }
+  return null;
+}
