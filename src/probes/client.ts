@@ -3,10 +3,11 @@
 import type { DataLedgerCheck } from "../core/data/data-ledger.ts";
 import { createError, errorText, FiredrillError } from "../core/errors.ts";
 import type { ProbeRow, Sample, SentinelWrite } from "../core/records/event.ts";
+import { inheritedEnv } from "../system/tool-env.ts";
 import { say, type Text } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
 import { deferred } from "../util/deferred.ts";
-import { programFile } from "../util/files/package-files.ts";
+import { compileCacheEnv, programFile } from "../util/files/package-files.ts";
 import { startThread, type Thread } from "../util/thread.ts";
 import { type FromWorker, type ProbeSetup, sentinelPrefix, type ToWorker } from "./protocol.ts";
 
@@ -55,6 +56,8 @@ function loadWorker(): Thread {
   return startThread(programFile("probes/worker"), {
     name: "firedrill-probes",
     execArgv: WORKER_ARGS,
+    // A thread doesn't inherit the cache of compiled code, and would compile for 0.4 s.
+    env: inheritedEnv(compileCacheEnv()),
   });
 }
 

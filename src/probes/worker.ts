@@ -2,6 +2,7 @@
 import { setPriority } from "node:os";
 import { parentPort } from "node:worker_threads";
 import { deferred } from "../util/deferred.ts";
+import { compileCacheEnv } from "../util/files/package-files.ts";
 import { listenToParent } from "../util/thread.ts";
 import type { FromWorker, ProbeSetup, ToWorker } from "./protocol.ts";
 import { runSession, sessionError } from "./session.ts";
@@ -15,6 +16,9 @@ try {
 } catch {
   // Needs root. Without it, a busy machine shows up as time that was not sampled.
 }
+
+// The programs of command probes must not write into our cache.
+for (const name of Object.keys(compileCacheEnv())) Reflect.deleteProperty(process.env, name);
 
 if (parentPort === null) throw new Error("this file is the entry of a worker thread");
 const port = parentPort;

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { createError, errorLine, errorText, FiredrillError } from "../../core/errors.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
-import { deadline, monoMs } from "../../util/clock.ts";
+import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { poll } from "../../util/poll.ts";
@@ -35,6 +35,7 @@ const MAX_ATTEMPTS = 3;
  * machine.
  */
 const HEALTHY_BUDGET_MS = 60_000;
+const SEND_MS = 10;
 const UNDO_BUDGET_MS = 30_000;
 
 /**
@@ -199,11 +200,13 @@ async function startEtcd(
   onProgress: (what: Text) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const starts = await Promise.allSettled(
+  const starting = Promise.allSettled(
     target.members.map(({ name }) =>
       control.act({ op: "member.start", member: name, joining: false }, null, signal),
     ),
   );
+  // The requests must be sent before loading blocks this thread.
+  const [starts] = await Promise.all([starting, sleep(SEND_MS, signal).then(loadClients)]);
   const failed = starts.find((each) => each.status === "rejected");
   if (failed !== undefined) throw failed.reason;
   onProgress(
@@ -213,18 +216,22 @@ async function startEtcd(
   onProgress(say`etcd has a leader`);
 }
 
-async function untilHealthy(
-  target: TargetFile,
-  paths: TargetPaths,
-  signal: AbortSignal,
-): Promise<void> {
-  // These load during the first election, and so does what opens the target afterwards.
-  const [{ connectEtcd }, { localConnection }, { readEtcdView }] = await Promise.all([
+/** Also loads what opens the target afterwards, since the members need that time anyway. */
+function loadClients() {
+  return Promise.all([
     import("../../clients/etcd/client.ts"),
     import("./operations/perform.ts"),
     import("./view.ts"),
     import("./open.ts"),
   ]);
+}
+
+async function untilHealthy(
+  target: TargetFile,
+  paths: TargetPaths,
+  signal: AbortSignal,
+): Promise<void> {
+  const [{ connectEtcd }, { localConnection }, { readEtcdView }] = await loadClients();
   const control = connectControl(target.socket);
   using clients = connectEtcd(localConnection(target, paths));
   using budget = deadline(
@@ -246,7 +253,7 @@ async function untilHealthy(
           .map(({ name }) => name);
         return missing.length === 0 && view.leader !== null ? true : undefined;
       },
-      { everyMs: 50, signal: budget.signal },
+      { everyMs: 20, signal: budget.signal },
     );
   } catch (error) {
     if (!budget.expired()) throw error;
