@@ -1,12 +1,7 @@
 #!/usr/bin/env bash
-# The peer of bench/experiment.ts: member-crash.sh FOLDER STEP… Chaos Toolkit calls the same steps one by one.
+# The peer of bench/experiment.ts. It keeps its data in the working folder.
 set -eu
-cd "$1"
-shift
-export ETCDCTL_ENDPOINTS=127.0.0.1:23791,127.0.0.1:23792,127.0.0.1:23793 ETCDCTL_COMMAND_TIMEOUT=300ms
-
-# etcdctl 3.6 ignores that timeout for a put, so one that reaches the dead leader outlasts the hold by 2 s.
-put=(etcdctl put)
+export ETCDCTL_ENDPOINTS=127.0.0.1:23791,127.0.0.1:23792,127.0.0.1:23793
 
 start() {
 	etcd --name "m$1" --data-dir "m$1" --log-level error \
@@ -23,21 +18,17 @@ retry() {
 	return 1
 }
 
-for step; do
-	case $step in
-	up) for n in 1 2 3; do start $n; done ;;
-	impatient) put=(env -u ETCDCTL_COMMAND_TIMEOUT etcdctl --command-timeout=300ms put) ;;
-	healthy) retry etcdctl endpoint health ;;
-	crash)
-		leader=$(etcdctl endpoint status -w fields | awk '/"MemberID"/ { id = $3 } /"Leader"/ { leads = ($3 == id) } /"Endpoint"/ && leads { print substr($3, length($3) - 1, 1) }')
-		echo "$leader" >victim
-		kill -KILL "$(<"pid$leader")"
-		# The hold, during which the first write that succeeds is timed.
-		sleep 3 &
-		retry "${put[@]}" probe 1
-		wait $!
-		;;
-	restart) start "$(<victim)" ;;
-	down) cat pid? | xargs kill -KILL && rm -rf m? pid? ;;
-	esac
-done
+# A flag, because etcdctl 3.6 ignores the variable for a put, which would then outlast the hold by 2 s.
+etcdctl() { command etcdctl --command-timeout=300ms "$@"; }
+
+trap 'cat pid? | xargs kill -KILL; rm -rf m? pid?' EXIT
+for n in 1 2 3; do start $n; done
+retry etcdctl endpoint health
+leader=$(etcdctl endpoint status -w fields | awk '/"MemberID"/ { id = $3 } /"Leader"/ { leads = ($3 == id) } /"Endpoint"/ && leads { print substr($3, length($3) - 1, 1) }')
+kill -KILL "$(<"pid$leader")"
+# The hold, during which the first write that succeeds is timed.
+sleep 3 &
+retry etcdctl put probe 1
+wait $!
+start "$leader"
+retry etcdctl endpoint health
