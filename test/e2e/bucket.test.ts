@@ -53,7 +53,7 @@ test("the guide's commands sign a run into a bucket, and index, verify and pack 
   // This playbook has no time limit for a busy machine to miss.
   const own = cli.file("flag.yaml", flagPlaybook());
   await reader.runLine("docs/guides/fleet.md", "firedrill run", {
-    values: { "leader-crash": own },
+    values: { "etcd/leader-crash": own },
   });
   const { run } = (
     JSON.parse(

@@ -77,7 +77,7 @@ describe("the guides", needs(missing), () => {
       "backup-age",
     ].entries())
       expect(outputs[index]).toContain(rule);
-    await desk.runBlock("docs/guides/readiness.md", "firedrill rbac");
+    await desk.runBlock("docs/guides/readiness.md", "rbac --check");
     await desk.shell(`kubectl config set-credentials checker --token "$(kubectl -n firedrill create token checker)"
       kubectl config set-context prod --user checker`);
     // These findings depend on the machine's speed.
@@ -99,7 +99,7 @@ describe("the guides", needs(missing), () => {
     expect(drill).toMatch(/predicted, not tested[^]*front\/deployment\/web: confirmed/);
 
     await desk.shell("kubectl label nodes --all --overwrite topology.kubernetes.io/zone=a");
-    await desk.runBlock("docs/guides/readiness.md", "firedrill rbac");
+    await desk.runBlock("docs/guides/readiness.md", "rbac --predict");
     await desk.shell(`kubectl config set-credentials predictor --token "$(kubectl -n firedrill create token predictor)"
       kubectl config set-context prod --user predictor`);
     await desk.runLine("docs/guides/readiness.md", "kubectl get pods");
@@ -176,7 +176,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(
       "age-keygen -o ~/backup.key; age -e -i ~/backup.key -o sealed/etcd.db.age plain/etcd.db",
     );
-    await desk.runLine("docs/guides/backups.md", "/var/backups/etcd", {
+    await desk.runLine("docs/guides/backups.md", "--fetch 'age", {
       values: { "/var/backups/etcd": "sealed" },
     });
     expect(answer("whole")).toBe("yes");

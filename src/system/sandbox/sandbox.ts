@@ -1,5 +1,5 @@
 // Runs the programs that read a user's backup so that they can write only to one scratch folder.
-// docs/guides/backups.md has the design.
+// src/features/backups/README.md has the design.
 
 import { accessSync, constants, existsSync, mkdirSync, statSync } from "node:fs";
 import { cp } from "node:fs/promises";
