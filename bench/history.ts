@@ -23,7 +23,7 @@ const RUNS = 10_000;
 const ROUNDS = { warmUp: 1, kept: 5 };
 /** Time limit for the index: about as long as a user waits without wondering. */
 const LIMIT_MS = 5000;
-const samples = fileURLToPath(new URL("../reports/samples/", import.meta.url));
+const samples = fileURLToPath(new URL("../test/fixtures/recorded/", import.meta.url));
 const DAY_MS = 86_400_000;
 /** The files listed in a run's SHA256SUMS. */
 const LISTED = [

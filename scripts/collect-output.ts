@@ -40,7 +40,7 @@ for (const [name, show] of Object.entries(RESULTS)) {
   writeFileSync(`${path}.html`, documentHtml(shown.document, shown.language));
 }
 
-cpSync(join(import.meta.dirname, "../reports/samples"), join(folder, "reports"), {
+cpSync(join(import.meta.dirname, "../test/fixtures/recorded"), join(folder, "reports"), {
   recursive: true,
 });
 async function record(file: string, lines: readonly string[]): Promise<void> {

@@ -1,95 +1,55 @@
-// Records the three sample runs in reports/samples on a real etcd cluster: one passed, one failed,
-// one inconclusive.
-//   node scripts/record-samples.ts          (Linux, etcd on PATH or obtainable; about a minute)
-// The runs in reports/samples/suite and exercise come from a real cluster reached over SSH and are
-// left unchanged.
-import { spawnSync } from "node:child_process";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+// Records reports/samples again, with the built Firedrill. Use an idle Linux machine.
+//   node scripts/record-samples.ts [local] [exercise] [upgrade]      (default: all)
+// local needs etcd. exercise breaks the first cluster in FIREDRILL_MACHINES, which needs three
+// control planes. upgrade needs Docker, kind, kubectl and helm.
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { homedir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { globSync } from "tinyglobby";
+import { recordExercise } from "./samples/exercise.ts";
+import { recordLocal } from "./samples/local.ts";
+import { recordUpgrade } from "./samples/upgrade.ts";
+import { createWorkplace, ROOT } from "./samples/workplace.ts";
 
-const root = fileURLToPath(new URL("../", import.meta.url));
-const samples = join(root, "reports", "samples");
-const bin = join(root, "bin", "firedrill.js");
-const temp = mkdtempSync(join(tmpdir(), "fd-samples-"));
-const reports = join(temp, "reports");
-// These paths and names stay in the journals permanently.
-const home = join(tmpdir(), "firedrill-home");
-const OPERATOR = ["--operator", "sre-on-call"];
-const env = {
-  ...process.env,
-  FIREDRILL_HOME: home,
-  FIREDRILL_REPORTS: reports,
-  FIREDRILL_LANG: "en",
-  CI: "true",
-};
+const PARTS = new Map([
+  ["local", recordLocal],
+  ["exercise", recordExercise],
+  ["upgrade", recordUpgrade],
+]);
 
-/** `exit` is the expected exit code; on any other, nothing is kept. */
-function run(args: readonly string[], exit: number): void {
-  const ended = spawnSync(process.execPath, [bin, ...args], { cwd: root, env, encoding: "utf8" });
-  process.stdout.write(`${args.join(" ")}: ${ended.status}\n`);
-  if (ended.status !== exit) throw new Error(`expected ${exit}\n${ended.stdout}${ended.stderr}`);
+function replaceSamples(part: string, reports: string): void {
+  const folder = join(ROOT, "reports/samples", part === "local" ? "" : part);
+  mkdirSync(folder, { recursive: true });
+  for (const name of readdirSync(folder))
+    if (!PARTS.has(name)) rmSync(join(folder, name), { recursive: true });
+  cpSync(reports, folder, { recursive: true, filter: (file) => !/\.(lock|reserve)$/.test(file) });
 }
 
-const HEAD =
-  "  requires: { etcd: { members: '>=3' } }\n  probes: { writes: { type: etcd-write, every: 20ms, deadline: 1s } }\n  baseline: 2s\n";
-const AFTER = "  after: { recoveredFor: 2s, soak: 2s }\n";
-const crash = (hold: string): string =>
-  `    - { name: Kill the leader, drill: etcd-member-crash, with: { member: leader }, hold: ${hold} }\n`;
-
-/** Writes a playbook whose only purpose is to produce a particular outcome. */
-function playbook(name: string, title: string, spec: string): string {
-  const file = join(temp, `${name}.yaml`);
-  writeFileSync(
-    file,
-    `apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: ${name}, title: "${title}", cadence: quarterly }\nspec:\n${spec}`,
-  );
-  return file;
+function findOwnPaths(reports: string): readonly string[] {
+  const paths = [ROOT, homedir(), ...(process.env["FIREDRILL_MACHINES"] ?? "").split(":")];
+  return globSync("**/*.jsonl", { cwd: reports }).flatMap((journal) => {
+    const text = readFileSync(join(reports, journal), "utf8");
+    return paths
+      .filter((path) => path.length > 1 && text.includes(`${path}/`))
+      .map((path) => `${journal} names "${path}"`);
+  });
 }
 
-const missed = playbook(
-  "promise-missed",
-  "A promise that an election cannot keep",
-  `${HEAD}  objectives: [{ id: writes-back, rto: 50ms, of: serviceRestored, probes: [writes], source: "a sample: no election is that fast" }]\n${AFTER}  method:\n${crash("4s")}`,
-);
-const unproved = playbook(
-  "nothing-happened",
-  "A command without an effect",
-  `${HEAD}${AFTER}  method:\n    - { name: Do it, drill: command, with: { argv: ["true"], undo: ["true"], effect: { argv: ["false"] } }, hold: 1s }\n`,
-);
+const { positionals } = parseArgs({ allowPositionals: true });
+const unknown = positionals.find((part) => !PARTS.has(part));
+if (unknown !== undefined)
+  throw new Error(`"${unknown}" is not a part. Choose from ${[...PARTS.keys()].join(", ")}.`);
 
-if (existsSync(home)) throw new Error(`${home} is there already`);
-try {
-  mkdirSync(reports, { recursive: true });
-  run(["up", "--name", "samples"], 0);
-  run(["run", ...OPERATOR, "--target", "local:samples", "playbooks/leader-crash.yaml"], 0);
-  run(["run", ...OPERATOR, "--target", "local:samples", missed], 1);
-  run(["run", ...OPERATOR, "--target", "local:samples", unproved], 3);
-  for (const name of readdirSync(samples))
-    if (name !== "suite" && name !== "exercise") rmSync(join(samples, name), { recursive: true });
-  for (const name of readdirSync(reports)) {
-    if (name.endsWith(".lock")) continue;
-    cpSync(join(reports, name), join(samples, name), {
-      recursive: true,
-      filter: (file) => !file.endsWith("/.reserve"),
-    });
+for (const [part, record] of PARTS) {
+  if (positionals.length > 0 && !positionals.includes(part)) continue;
+  const workplace = createWorkplace(part);
+  record(workplace);
+  workplace.run("firedrill report index");
+  replaceSamples(part, workplace.reports);
+  for (const problem of findOwnPaths(workplace.reports)) {
+    process.stderr.write(`${problem}, a path of this machine. Don't commit it.\n`);
+    process.exitCode = 1;
   }
-  const runs = readdirSync(samples).filter((name) =>
-    existsSync(join(samples, name, "events.jsonl")),
-  );
-  run(["report", "render", ...runs.map((name) => join(samples, name))], 0);
-  run(["report", "index", samples], 0);
-} finally {
-  spawnSync(process.execPath, [bin, "down", "samples", "--force"], { cwd: root, env });
-  rmSync(temp, { recursive: true, force: true });
-  rmSync(home, { recursive: true, force: true });
+  rmSync(workplace.dir, { recursive: true });
 }

@@ -30,7 +30,7 @@ import type { Command } from "./command.ts";
 import * as merge from "./commands/ledger/merge.ts";
 import * as verify from "./commands/ledger/verify.ts";
 
-const samples = fileURLToPath(new URL("../../reports/samples/", import.meta.url));
+const samples = fileURLToPath(new URL("../../test/fixtures/recorded/", import.meta.url));
 const fixtures = fileURLToPath(new URL("../../test/fixtures/runs/", import.meta.url));
 let cwd = "";
 beforeEach(() => {

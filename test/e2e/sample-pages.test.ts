@@ -16,7 +16,7 @@ import { CHINESE } from "../../src/text/languages.ts";
 import { ENGLISH } from "../../src/text/say.ts";
 import { checkPages, DESK, inChromium } from "../browser/support/pages.ts";
 
-const samples = fileURLToPath(new URL("../../reports/samples/", import.meta.url));
+const samples = fileURLToPath(new URL("../fixtures/recorded/", import.meta.url));
 const suite = join(samples, "suite");
 const [exercise = ""] = listExercises(join(samples, "exercise"));
 const fixtures = fileURLToPath(new URL("../fixtures/runs/", import.meta.url));

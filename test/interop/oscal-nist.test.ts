@@ -14,9 +14,12 @@ import { hostileRecord, RECORDS } from "../fixtures/record.ts";
 import { needs } from "../support/needs.ts";
 
 const script = fileURLToPath(new URL("../support/oscal-nist.py", import.meta.url));
-const folders = ["../../reports/samples/", "../../reports/samples/suite/", "../fixtures/runs/"].map(
-  (path) => fileURLToPath(new URL(path, import.meta.url)),
-);
+const folders = [
+  "../../reports/samples/",
+  "../fixtures/recorded/",
+  "../fixtures/recorded/suite/",
+  "../fixtures/runs/",
+].map((path) => fileURLToPath(new URL(path, import.meta.url)));
 const runs = folders.flatMap((folder) =>
   readdirSync(folder)
     .map((name) => join(folder, name))

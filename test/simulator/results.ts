@@ -196,7 +196,7 @@ async function showSuite(
 }
 
 async function showExercise(language: Language): Promise<ShownResult> {
-  const [dir = ""] = listExercises(join(import.meta.dirname, "../../reports/samples/exercise"));
+  const [dir = ""] = listExercises(join(import.meta.dirname, "../fixtures/recorded/exercise"));
   return {
     document: exerciseDocument({ ...exerciseReader(dir)(language), review: null, language }),
     language,

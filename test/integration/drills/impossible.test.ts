@@ -187,11 +187,15 @@ test("no journal gives an impossible report", () => {
   );
 });
 
-const samples = fileURLToPath(new URL("../../../reports/samples/", import.meta.url));
-const runs = readdirSync(samples, { recursive: true, encoding: "utf8" }).filter((name) =>
-  existsSync(join(samples, name, "events.jsonl")),
-);
+const root = fileURLToPath(new URL("../../../", import.meta.url));
+const runs = ["reports/samples", "test/fixtures/recorded"]
+  .flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map((name) =>
+      join(folder, name),
+    ),
+  )
+  .filter((run) => existsSync(join(root, run, "events.jsonl")));
 
 test.each(runs)("%s contains no impossible statement", (run) => {
-  expect(findImpossible(foldRunFolder(join(samples, run)))).toEqual([]);
+  expect(findImpossible(foldRunFolder(join(root, run)))).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { ENGLISH } from "../../../src/text/say.ts";
 import { printedRun } from "../../support/printed-run.ts";
 import { crashRun, runStarted } from "../../support/synthetic-run.ts";
 
-const samples = fileURLToPath(new URL("../../../reports/samples/", import.meta.url));
+const samples = fileURLToPath(new URL("../../fixtures/recorded/", import.meta.url));
 
 test.each([
   {

@@ -1,9 +1,10 @@
-// The sample reports must match what today's code renders from their journals. If stale, run npx
-// firedrill report render reports/samples/*\/ (and .../suite/*\/, .../exercise/*\/), then report
-// index on each folder. For new journals, run node scripts/record-samples.ts
+// The unsigned sample reports must match what today's code renders from their journals. If stale, run
+// `firedrill report render` on each run, then `firedrill report index` on each folder. A signed sample
+// can't be rendered again, so it only has to verify. For new journals, run scripts/record-samples.ts.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { globSync } from "tinyglobby";
 import { describe, expect, test } from "vitest";
 import { drills } from "../../../src/drills/index.ts";
 import { readLedger } from "../../../src/evidence/ledger/read.ts";
@@ -14,7 +15,6 @@ import {
   indexFiles,
   writtenAsOf,
 } from "../../../src/features/audit/evidence/reports-index.ts";
-import { exerciseFiles } from "../../../src/features/exercises/evidence/files.ts";
 import {
   exerciseRunFolders,
   verifyExercise,
@@ -22,27 +22,40 @@ import {
 import { listExercises } from "../../../src/features/exercises/journal/exercise-journal.ts";
 
 const samples = fileURLToPath(new URL("../../../reports/samples/", import.meta.url));
-const folders = ["", "suite", "exercise"]
-  .map((name) => join(samples, name))
-  .filter((dir) => existsSync(join(dir, "ledger.jsonl")));
+const recorded = fileURLToPath(new URL("../../fixtures/recorded/", import.meta.url));
+const listFolders = (cwd: string, file: string): readonly string[] =>
+  globSync(`**/${file}`, { cwd, absolute: true }).map((path) => dirname(path));
 const listRuns = (dir: string): readonly string[] =>
   readdirSync(dir).filter((name) => existsSync(join(dir, name, "events.jsonl")));
+const isUnsigned = (dir: string): boolean => !existsSync(join(dir, "SHA256SUMS.sig"));
 
-describe.each(folders)("%s", (folder) => {
-  test.each(listRuns(folder))(
-    "%s: every derived file regenerates byte for byte, and the run verifies",
-    (name) => {
-      const dir = join(folder, name);
-      for (const [file, text] of derivedFiles(dir))
-        expect(text === readFileSync(join(dir, file), "utf8"), `${file} is stale`).toBe(true);
-      const { ok, checks, firstProblem } = verifyFolder(dir, {
-        keys: [],
-        ledger: join(folder, "ledger.jsonl"),
-      });
-      expect([ok, firstProblem], JSON.stringify(checks)).toEqual([true, null]);
-    },
-  );
+test.each(listFolders(samples, "events.jsonl").filter(isUnsigned))(
+  "%s: every derived file regenerates byte for byte",
+  (dir) => {
+    for (const [file, text] of derivedFiles(dir))
+      expect(text === readFileSync(join(dir, file), "utf8"), `${file} is stale`).toBe(true);
+  },
+);
 
+describe.each([samples, recorded])("%s", (top) => {
+  test.each(listFolders(top, "events.jsonl"))("%s verifies", (dir) => {
+    const { ok, checks, firstProblem } = verifyFolder(dir, {
+      keys: [],
+      ledger: join(dir, "../ledger.jsonl"),
+    });
+    expect([ok, firstProblem], JSON.stringify(checks)).toEqual([true, null]);
+  });
+
+  test("the exercise verifies", () => {
+    const [dir = ""] = listExercises(join(top, "exercise"));
+    const runs = exerciseRunFolders(dir).map((run) =>
+      verifyFolder(run, { keys: [], ledger: null }),
+    );
+    expect(verifyExercise(dir, [], runs).firstProblem).toBeNull();
+  });
+});
+
+describe.each(listFolders(samples, "ledger.jsonl"))("%s", (folder) => {
   test("the ledger verifies and has all runs, and the index is current", () => {
     const ledger = readLedger(folder);
     expect(ledger.problem).toBeNull();
@@ -61,12 +74,4 @@ test("one sample passed, one failed, and one is inconclusive", () => {
     "failed",
     "inconclusive",
   ]);
-});
-
-test("the sample exercise is current and verifies", () => {
-  const [dir = ""] = listExercises(join(samples, "exercise"));
-  for (const [file, text] of exerciseFiles(dir))
-    expect(text === readFileSync(join(dir, file), "utf8"), `${file} is stale`).toBe(true);
-  const runs = exerciseRunFolders(dir).map((run) => verifyFolder(run, { keys: [], ledger: null }));
-  expect(verifyExercise(dir, [], runs).firstProblem).toBeNull();
 });

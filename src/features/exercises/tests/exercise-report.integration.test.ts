@@ -18,7 +18,7 @@ import { exerciseHtml, exerciseMarkdown } from "../report/document.ts";
 import { keyFigures } from "../report/summary.ts";
 
 const [dir = ""] = listExercises(
-  fileURLToPath(new URL("../../../../reports/samples/exercise", import.meta.url)),
+  fileURLToPath(new URL("../../../../test/fixtures/recorded/exercise", import.meta.url)),
 );
 const { events, head } = readExercise(dir);
 const { record, runs } = exerciseReader(dir)(ENGLISH);

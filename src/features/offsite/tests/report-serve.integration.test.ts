@@ -18,7 +18,7 @@ import { openBucket } from "../../buckets/clients/bucket.ts";
 import { writeToBucket } from "../app/write-to-bucket.ts";
 import { addAttempts } from "../records.ts";
 
-const SAMPLES = join(import.meta.dirname, "../../../../reports/samples/exercise");
+const SAMPLES = join(import.meta.dirname, "../../../../test/fixtures/recorded/exercise");
 const RUNS = readdirSync(SAMPLES).filter((name) => /^\d/.test(name));
 const REPORTS = RUNS.map((run) => `/${run}/report.html`);
 const RUN = RUNS.at(-1) ?? "";

@@ -1,0 +1,16 @@
+// The failing upgrade of docs/guides/pull-requests.md, on a disposable kind cluster.
+import { cpSync } from "node:fs";
+import { join } from "node:path";
+import { OPERATOR, ROOT, type Workplace } from "./workplace.ts";
+
+export function recordUpgrade({ dir, run }: Workplace): void {
+  cpSync(join(ROOT, "examples/pull-request"), dir, { recursive: true });
+  run("docker build --quiet --tag shop:dev .");
+  run("cp -r chart old");
+  run(
+    "sed -e 's|catalog: {}|catalog: { ports: [8080] }|' -e 's|//catalog/|//catalog:8080/|' old/values.yaml > chart/values.yaml",
+  );
+  const target = "--target kind --config application --load-image shop:dev";
+  const releases = "--upgrade-from ./old --deploy ./chart --set paths=web=/";
+  run(`firedrill run --operator ${OPERATOR} ${target} ${releases} application/upgrade`, 1);
+}
