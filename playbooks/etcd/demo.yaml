@@ -41,7 +41,7 @@ spec:
     allowApiOutage: true
     allowDataLoss: true
     stopWhen: [{ probe: etcd-write, downFor: 60s }]
-  baseline: 2s
+  baseline: 1s
   method:
     - name: Kill the leader and keep it down
       drill: etcd-member-crash
@@ -57,3 +57,5 @@ spec:
     - name: Destroy all data and restore it
       drill: etcd-snapshot-restore
       with: { from: Take a snapshot }
+  # Shorter than the defaults, because someone is watching.
+  after: { recoveredFor: 2s, soak: 1s }
