@@ -9,7 +9,7 @@ import { needsPrograms } from "../../support/needs.ts";
 import { type SignedRun, signedRun } from "../../support/signed-run.ts";
 
 const docs = fileURLToPath(new URL("../../../docs/", import.meta.url));
-const page = readFileSync(join(docs, "reference/evidence.md"), "utf8");
+const page = readFileSync(join(docs, "verify.md"), "utf8");
 const blocks = new Map(
   [...page.matchAll(/^```sh test=(\w+)\n([\s\S]*?)^```$/gm)].map(([, name = "", code = ""]) => [
     name,
