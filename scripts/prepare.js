@@ -213,7 +213,7 @@ function repairGlobalClone() {
       [npm, "ci", "--global=false", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"],
       env,
     );
-  const link = join(prefix, "lib/node_modules/firedrill");
+  const link = join(prefix, "lib/node_modules", require("../package.json").name);
   if (
     lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink() === true &&
     realpathSync(link) === realpathSync(root)
