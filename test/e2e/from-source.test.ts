@@ -40,7 +40,7 @@ test("a clone runs the demo, and installs from its tarball and its git URL", {
   const cwd = join(cli.dir, "firedrill");
   const into = (prefix: string) => ({ npm_config_prefix: join(cli.dir, prefix) });
   await reader.runLine("docs/start/install.md", "npm pack", { cwd, env: into("packed") });
-  const values = { "https://git.example.org/firedrill.git": `file://${cwd}` };
+  const values = { "https://HOST/OWNER/firedrill.git": `file://${cwd}` };
   await reader.runLine("docs/start/install.md", "git+https", { values, env: into("cloned") });
   await reader.shell("rm -rf firedrill");
   for (const prefix of ["packed", "cloned"])

@@ -22,6 +22,7 @@ const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
     "docs/guides/managed.md: gcloud container clusters get-credentials",
     "docs/guides/backups.md: firedrill rehearse-backup --fetch 'gcloud",
   ],
+  "needs a release; .ci/full release runs it in a container": ["docs/start/install.md: sha256sum"],
   "starts the tests themselves": [
     "README.md: npm test",
     "README.md: .ci/run",
