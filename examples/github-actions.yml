@@ -37,6 +37,6 @@ jobs:
       - uses: actions/download-artifact@v4
         with: { pattern: firedrill-*, path: jobs }
       - run: npm ci
-      - run: npx firedrill report merge all jobs
+      - run: npx --no firedrill report merge all jobs
       - uses: actions/upload-artifact@v4
         with: { name: all-drills, path: all }

@@ -18,6 +18,6 @@ index:
   image: node:24-bookworm-slim
   script:
     - npm ci
-    - npx firedrill report merge all reports
+    - npx --no firedrill report merge all reports
   artifacts:
     paths: [all/]

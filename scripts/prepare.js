@@ -1,4 +1,4 @@
-// Builds dist and points `npx firedrill` at this checkout. Runs after `npm ci` and `npm install` in
+// Builds dist and points `npx --no firedrill` at this checkout. Runs after `npm ci` and `npm install` in
 // a checkout, and before packing. Plain JavaScript, because the system's Node may be too old for
 // TypeScript.
 import { spawnSync } from "node:child_process";

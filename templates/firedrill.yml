@@ -1,4 +1,4 @@
-# A GitLab job that drills a kind cluster; examples/gitlab-ci.yml includes it. The project needs firedrill among its devDependencies.
+# A GitLab job that drills a kind cluster; examples/gitlab-ci.yml includes it. The project needs Firedrill's tarball among its devDependencies.
 # The runner needs the Docker executor with `privileged = true` and the volume /certs/client, and on its host
 #   sysctl fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=1048576
 spec:
@@ -108,13 +108,13 @@ spec:
       for each in $DRILL_FROM_VALUES; do set -- "$@" --from-values "$each"; done
       set +f
     # The cluster stays for its logs, and goes with the job's docker daemon.
-    - $INSIDE npx firedrill run $PLAYBOOKS --retry --target kind --keep --reports "$REPORTS" "$@" $DRILL_OPTIONS
+    - $INSIDE npx --no firedrill run $PLAYBOOKS --retry --target kind --keep --reports "$REPORTS" "$@" $DRILL_OPTIONS
   after_script:
     # A cancelled job's drill goes on in the docker daemon, or was killed. From GitLab 17 on, this runs then too, for up to 5 minutes.
     - |
       if [ "$CI_JOB_STATUS" != success ] && [ -d .firedrill ]; then
-        $INSIDE timeout 150 npx firedrill stop --all --wait || true
-        $INSIDE npx firedrill recover || true
+        $INSIDE timeout 150 npx --no firedrill stop --all --wait || true
+        $INSIDE npx --no firedrill recover || true
       fi
     - |
       echo "FIREDRILL_REPORT_FOLDER=$REPORTS" >firedrill.env

@@ -20,6 +20,6 @@ jobs:
       - run: brew install etcd
       - run: npm ci
       - name: Locks, processes, sockets, journals, approvals and evidence
-        run: npx vitest run --project unit --project integration test/integration/commands/macos.test.ts src/util/os src/journal test/integration/evidence/approvals.test.ts test/integration/evidence/evidence.test.ts
+        run: npx --no vitest run --project unit --project integration test/integration/commands/macos.test.ts src/util/os src/journal test/integration/evidence/approvals.test.ts test/integration/evidence/evidence.test.ts
       - name: The demo, local etcd drills, and what is refused
-        run: npx vitest run --project e2e test/e2e/local-macos.test.ts
+        run: npx --no vitest run --project e2e test/e2e/local-macos.test.ts

@@ -1,7 +1,7 @@
 # docs/guides/fleet.md walks through these. Only image.repository, reports.url and playbooks.run have to be set.
 
 image:
-  # Built from the Dockerfile in Firedrill's repository.
+  # A published chart names its own image. In a clone, build one from the Dockerfile.
   repository: ""
   # Empty: the chart's appVersion.
   tag: ""
@@ -52,7 +52,7 @@ playbooks:
   # { hold: 20s } for each playbook with that parameter; { workloads/pod-loss: { namespace: shop } } for one.
   set: {}
   # configMap: drills
-  # git: { url: "https://git.example.org/sre/drills.git", ref: main, path: weekly, secret: git-login }
+  # git: { url: "https://HOST/OWNER/drills.git", ref: main, path: weekly, secret: git-login }
   # oci: { reference: "registry.example.org/sre/drills:v3", secret: registry }
 
 # [[canary], ["staging-*"]]. Clusters that no wave names come last.

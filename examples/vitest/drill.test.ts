@@ -1,4 +1,4 @@
-// In your own project: npm install --save-dev vitest ./firedrill-*.tgz && npx vitest run
+// In your own project: npm install --save-dev vitest ./firedrill-*.tgz && npx --no vitest run
 import { run, verify } from "firedrill";
 import { expect, test } from "vitest";
 

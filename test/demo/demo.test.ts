@@ -24,7 +24,7 @@ test("demo crashes a leader, restores a backup, reports, and leaves nothing runn
   for (const name of ["events.jsonl", "run.json", "report.html", "report.md", "junit.xml"])
     expect(existsSync(join(cli.newestRun(), name)), name).toBe(true);
   expect(ended.stdout).toContain("report.html");
-  expect(ended.stdout).toMatch(/\nMore to try:\n {2}(npx )?firedrill list /);
+  expect(ended.stdout).toMatch(/\nMore to try:\n {2}(npx --no )?firedrill list /);
   expect(readdirSync(join(cli.home, "targets"))).toEqual([]);
   expect(readdirSync(join(cli.home, "active"))).toEqual([]);
   expect(processesNaming(cli.home)).toEqual([]);

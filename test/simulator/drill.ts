@@ -8,7 +8,7 @@ type EventOf<Type> = Extract<RunEvent, { type: Type }>;
 export function nameSeedOnFailure(): void {
   onTestFailed(({ task }) => {
     for (const error of task.result?.errors ?? [])
-      error.message += `\nReplay: FIREDRILL_SEED=${SEED} npx vitest run ${task.file.name}`;
+      error.message += `\nReplay: FIREDRILL_SEED=${SEED} npx --no vitest run ${task.file.name}`;
   });
 }
 

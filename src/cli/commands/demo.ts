@@ -71,9 +71,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return exit;
 }
 
-/** Suggests follow-up commands, with npx if this one was started that way. */
+/** Suggests follow-up commands, with `npx` if this one was started that way. */
 function nextSteps({ env }: Io, language: Language): string {
-  const firedrill = env["npm_command"] === "exec" ? "npx firedrill" : "firedrill";
+  const firedrill = env["npm_command"] === "exec" ? "npx --no firedrill" : "firedrill";
   const steps = [
     ["list", say`choose your next playbook`],
     ["plan etcd/leader-crash", say`what a drill would do, and how it would be undone`],

@@ -50,7 +50,7 @@ function collectStrings(value: unknown): readonly string[] {
 /** The arguments after `firedrill` in each shell line that calls it. */
 function findCalls(text: string): readonly (readonly string[])[] {
   return text.split("\n").flatMap((line) => {
-    const found = /^\s*(?:\$INSIDE |exec )?(?:npx )?firedrill +(.*)$/
+    const found = /^\s*(?:\$INSIDE |exec )?(?:npx --no )?firedrill +(.*)$/
       .exec(line)?.[1]
       ?.split(/ #| \|\|? | && /)[0];
     return found === undefined
