@@ -24,7 +24,7 @@ import {
 function chartValues(repository: string, url: string): string {
   const [text = ""] = readFences("docs/guides/fleet.md", /yaml/);
   const written = parse(
-    text.replace("registry.example.org/firedrill", repository).replace("front", "demo"),
+    text.replace("REGISTRY/firedrill", repository).replace("front", "demo"),
   ) as { reports: object };
   return stringify({
     ...written,
