@@ -17,9 +17,13 @@ const people = z.array(
 
 const testedAssumption = z.strictObject({
   assumption: words("An assumption."),
-  testedBy: z.array(words("A playbook's metadata.name.")).min(1).meta({
-    description: "The drills that test this assumption. The report shows their results next to it.",
-  }),
+  testedBy: z
+    .array(words("A playbook's metadata.name, or a shipped one's AREA/NAME."))
+    .min(1)
+    .meta({
+      description:
+        "The drills that test this assumption. The report shows their results next to it.",
+    }),
 });
 
 /**

@@ -3,11 +3,11 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { Problem } from "../core/playbook.ts";
+import { currentName } from "../core/playbook-names.ts";
 import { onCode, orUnknown } from "../util/attempt.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
 import { resolveFormerPath } from "./former-paths.ts";
-import { currentName } from "./moved.ts";
 import { unreadableProblem } from "./problem.ts";
 import { shippedNames, suggestShipped } from "./shipped.ts";
 import { defaultFile, VARIANTS } from "./variants.ts";

@@ -2,8 +2,8 @@
 // that runs control-plane/ would lose its drills, and gain a restore.
 import { realpath } from "node:fs/promises";
 import { posix, sep } from "node:path";
+import { FORMER_NAMES, releasedName } from "../core/playbook-names.ts";
 import { orUnknown } from "../util/attempt.ts";
-import { FORMER_NAMES, releasedName } from "./moved.ts";
 import { shippedNames } from "./shipped.ts";
 
 /** A path that names one of these folders was written for the current layout. */

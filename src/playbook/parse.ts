@@ -5,6 +5,7 @@ import type {
   Registry,
   TargetSpec,
 } from "../core/playbook.ts";
+import { storedKey } from "../core/playbook-names.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, ownField } from "../util/json.ts";
@@ -17,7 +18,6 @@ import { checkSchema, describe, type Judge } from "./judge.ts";
 import { locateFinding, makeProblem } from "./locate-finding.ts";
 import { readLifelines, readObjectives, readProbes, readSentinel } from "./measuring.ts";
 import { readMethod } from "./method.ts";
-import { storedKey } from "./moved.ts";
 import { findForeignFile, findUnrelatedFile } from "./other-yaml.ts";
 import { readParameters } from "./parameters.ts";
 import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";

@@ -2,8 +2,8 @@
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Playbook, Registry } from "../core/playbook.ts";
+import { currentName, releasedName, storedName } from "../core/playbook-names.ts";
 import { suggestFullName } from "../util/did-you-mean.ts";
-import { currentName, releasedName, storedName } from "./moved.ts";
 import { defaultFile, VARIANTS } from "./variants.ts";
 
 export interface Shipped {

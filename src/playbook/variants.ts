@@ -1,7 +1,7 @@
 // Shipped playbooks that drill the same failure share one name, and the parameter `variant` picks
 // among them. Each variant is a file with its own limits and metadata.name, so a run of one never
 // counts for another.
-import { currentName } from "./moved.ts";
+import { currentName } from "../core/playbook-names.ts";
 
 export const VARIANT = "variant";
 

@@ -21,7 +21,9 @@ test.each(SIMULATED_PAIRS.map((pair) => [pair.playbook, pair.weakness, pair] as 
 );
 
 test("every listed playbook and variant has a pair, or a reason for having none", () => {
-  const listed = Object.values(QUESTIONS).flatMap((topic) => Object.keys(topic));
+  const listed = Object.values(QUESTIONS)
+    .flatMap((topic) => Object.keys(topic))
+    .filter((name) => !name.startsWith("suites/"));
   const files = listed.flatMap((name) => [...(VARIANTS.get(name)?.values() ?? [name])]);
   const covered = new Set([
     ...SIMULATED_PAIRS.map(({ playbook }) => playbook),

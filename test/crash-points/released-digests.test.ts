@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from "vitest";
 import { readReleasedPlaybooks } from "../../src/app/playbooks/released.ts";
-import { currentName } from "../../src/playbook/moved.ts";
+import { currentName } from "../../src/core/playbook-names.ts";
 import digests from "../fixtures/released/plans/0.5.0-digests.json" with { type: "json" };
 import { at, drill, listEvents } from "../simulator/drill.ts";
 

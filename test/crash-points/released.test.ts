@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { readReleasedPlaybooks } from "../../src/app/playbooks/released.ts";
-import { currentName } from "../../src/playbook/moved.ts";
+import { currentName } from "../../src/core/playbook-names.ts";
 import { drill } from "../simulator/drill.ts";
 import { NOT_SIMULATED } from "../simulator/playbooks.ts";
 

@@ -44,5 +44,5 @@ test("a clone runs the demo, and installs from its tarball and its git URL", {
   await reader.runLine("docs/start/install.md", "git+https", { values, env: into("cloned") });
   await reader.shell("rm -rf firedrill");
   for (const prefix of ["packed", "cloned"])
-    expect(await reader.shell(`${prefix}/bin/firedrill list`)).toContain("pod-kill");
+    expect(await reader.shell(`${prefix}/bin/firedrill list`)).toContain("workloads/pod-loss");
 });

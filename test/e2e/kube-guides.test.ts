@@ -187,7 +187,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(
       `${TWO_PEOPLE}; firedrill target add prod --no-ssh --allowed-signers allowed_signers`,
     );
-    desk.cli.file("pod-loss.yaml", forProduction("pod-kill"));
+    desk.cli.file("pod-loss.yaml", forProduction("workloads/pod-loss"));
     await desk.runBlock("docs/guides/approvals.md", "firedrill plan");
     await desk.runBlock("docs/guides/approvals.md", "approve --show", desk.asAda);
     await Promise.all([
@@ -215,7 +215,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(
       `${TWO_PEOPLE}; firedrill target add shop --no-ssh --allowed-signers allowed_signers`,
     );
-    desk.cli.file("dns.yaml", forProduction("coredns-outage"));
+    desk.cli.file("dns.yaml", forProduction("network/dns-outage"));
     const suite = {
       apiVersion: "firedrill.dev/v1",
       kind: "Suite",

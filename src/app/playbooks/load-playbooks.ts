@@ -1,9 +1,9 @@
 import { createError, errorText } from "../../core/errors.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Playbook, Problem, Registry } from "../../core/playbook.ts";
+import { displayName, storedKey } from "../../core/playbook-names.ts";
 import type { Target } from "../../core/target/target.ts";
 import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
-import { storedKey } from "../../playbook/moved.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
 import { say, type Text } from "../../text/say.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
@@ -108,9 +108,11 @@ export async function parseAll(
   noteSameNames(io, playbooks);
   if (playbooks.length === 0 || playbooks.length < files.length) return checked;
   const known = new Set(playbooks.flatMap(({ parameters }) => Object.keys(parameters)));
-  const qualified = new Set(
-    playbooks.flatMap(({ name, parameters }) =>
-      Object.keys(parameters).map((each) => `${name}.${each}`),
+  const qualified = new Map(
+    playbooks.flatMap((playbook) =>
+      Object.keys(playbook.parameters).map(
+        (each) => [`${playbook.name}.${each}`, `${displayName(playbook)}.${each}`] as const,
+      ),
     ),
   );
   const at = {
@@ -125,7 +127,7 @@ export async function parseAll(
     .map((name) => ({
       ...at,
       message: `no parameter "${name}" in any of the playbooks`,
-      hint: `they have: ${[...(name.includes(".") ? qualified : known)].join(", ") || "none"}`,
+      hint: `they have: ${[...(name.includes(".") ? qualified.values() : known)].join(", ") || "none"}`,
     }));
   return problems.length === 0 ? checked : [...checked, { file: SET_FILE, problems }];
 }

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import { releasedName } from "../../playbook/moved.ts";
+import { releasedName } from "../../core/playbook-names.ts";
 import type { PlaybookText, PlaybookTexts } from "../../playbook/read.ts";
 import { sha256 } from "../../util/digest.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";

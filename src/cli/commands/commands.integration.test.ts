@@ -116,7 +116,7 @@ test("bundled playbooks resolve by name from any folder, and their names do not 
   }[];
   const files = {
     "leader-crash": "firedrill/playbooks/etcd/leader-crash.yaml",
-    "nodes/node-freeze": "firedrill/playbooks/nodes/node-freeze.yaml",
+    "nodes/node-lost": "firedrill/playbooks/nodes/node-freeze.yaml",
   };
   for (const [name, file] of Object.entries(files)) {
     expect(rows).toContainEqual(expect.objectContaining({ name, file }));
@@ -132,14 +132,14 @@ test("bundled playbooks resolve by name from any folder, and their names do not 
     /^(ok {2}firedrill\/playbooks\/[a-z/-]+\.yaml\n){8}8 playbooks, no problems\n$/,
   );
   expect((await run(explain, ["leader-crash"])).out).toContain(
-    "firedrill init --from leader-crash\n",
+    "firedrill init --from etcd/leader-crash\n",
   );
 });
 
 test("a typo or a path from another checkout gets the right name as a suggestion", async () => {
   for (const [typed, meant] of [
-    ["leadr-crash", "leader-crash"],
-    ["playbooks/etcd/leader-crash.yaml", "leader-crash"],
+    ["leadr-crash", "etcd/leader-crash"],
+    ["playbooks/leader-crash.yaml", "etcd/leader-crash"],
     ["node-lost", "nodes/node-freeze"],
   ] as const)
     expect(await run(validate, [typed]), typed).toMatchObject({
@@ -154,7 +154,7 @@ test("a user's playbook shadows a bundled one with a note, and the bundled one s
     const ran = await run(validate, ["leader-crash"]);
     expect(ran.out).toBe(`ok  ${file}\n1 playbook, no problems\n`);
     expect(ran.err).toBe(
-      `note: using your ${file} for "leader-crash"; the built-in playbook is firedrill/playbooks/leader-crash\n`,
+      `note: using your ${file} for "leader-crash"; the built-in playbook is firedrill/playbooks/etcd/leader-crash\n`,
     );
   }
   expect(await run(validate, ["firedrill/playbooks/leader-crash"])).toMatchObject({
@@ -347,7 +347,7 @@ test("init prompts for the source on a terminal and accepts an empty answer", as
 });
 
 test("init --from writes a valid copy of a bundled playbook", async () => {
-  expect((await run(init, ["--from", "nodes/node-freeze"])).out).toContain(
+  expect((await run(init, ["--from", "nodes/node-lost"])).out).toContain(
     "firedrill run playbooks/node-lost.yaml\n",
   );
   expect(readFileSync(join(cwd, "playbooks/node-lost.yaml"), "utf8")).toMatch(
@@ -383,7 +383,7 @@ test("completion bash: completes commands, their verbs, options, ids, and files 
   ]);
   expect(complete("explain", "etcd-member-cr")).toEqual(["etcd-member-crash"]);
   expect(complete("schema", "--out", "fire")).toEqual(["firedrill.bash"]);
-  expect(complete("run", "leader")).toEqual(["leader-crash"]);
+  expect(complete("run", "etcd/leader-c")).toEqual(["etcd/leader-crash"]);
   expect(complete("run", "fire")).toEqual(["firedrill.bash"]);
   expect(complete("plan", "nodes/node-r")).toEqual(["nodes/node-reboot"]);
   // The first word completes to a group, the second to its subcommands.

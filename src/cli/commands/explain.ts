@@ -1,13 +1,15 @@
+import { basename } from "node:path";
 import type { Io } from "../../app/io.ts";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
+import { currentName, storedName } from "../../core/playbook-names.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import { defineWord } from "../../playbook/reference/glossary.ts";
-import { readShipped } from "../../playbook/shipped.ts";
-import { VARIANT, VARIANTS } from "../../playbook/variants.ts";
+import { readShipped, type Shipped, shippedNames, suggestShipped } from "../../playbook/shipped.ts";
+import { VARIANTS } from "../../playbook/variants.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import { expectPositionals } from "../parse-flags.ts";
@@ -49,21 +51,25 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     await Promise.all([import("../../playbook/reference/explain.ts"), loadRegistry()]);
   const found = explain(subject, registry);
   const meaning = defineWord(subject);
-  if (meaning !== undefined) {
-    io.stdout.write(`${meaning}\n`);
-    if (found.length === 0) return EXIT.passed;
-    io.stdout.write("\n");
+  const texts = [
+    ...(meaning === undefined ? [] : [`${meaning}\n`]),
+    ...found.map((one) =>
+      options.on("markdown") ? `${explanationMarkdown(one, 2)}\n` : explanationText(one),
+    ),
+  ];
+  if (texts.length === 0 && (await explainFromCatalogs(io, subject))) return EXIT.passed;
+  const names = await shippedNames(SHIPPED_PLAYBOOKS);
+  const playbooks = await explainPlaybooks(subject, names, registry);
+  const isFenced = options.on("markdown") && texts.length > 0;
+  texts.push(...playbooks.map((text) => (isFenced ? `~~~text\n${text}~~~\n` : text)));
+  if (texts.length === 0) {
+    const near = subject.includes("/") ? suggestShipped(subject, names) : undefined;
+    throw createError(
+      "USAGE",
+      say`unknown name "${subject}"`,
+      near === undefined ? explainHint(subject, registry) : say`did you mean "${near}"?`,
+    );
   }
-  if (
-    found.length === 0 &&
-    ((await explainFromCatalogs(io, subject)) || (await explainPlaybook(io, subject, registry)))
-  )
-    return EXIT.passed;
-  if (found.length === 0)
-    throw createError("USAGE", say`unknown name "${subject}"`, explainHint(subject, registry));
-  const texts = found.map((one) =>
-    options.on("markdown") ? `${explanationMarkdown(one, 2)}\n` : explanationText(one),
-  );
   io.stdout.write(texts.join("\n"));
   return EXIT.passed;
 }
@@ -79,27 +85,33 @@ async function explainFromCatalogs(io: Io, id: string): Promise<boolean> {
   return false;
 }
 
-/** Prints a bundled playbook or suite. Returns false if there is none of that name. */
-async function explainPlaybook(io: Io, name: string, registry: Registry): Promise<boolean> {
-  const variants = VARIANTS.get(name);
+/** The shipped playbooks and suites that go by this name: current, former, stored or without area. */
+async function explainPlaybooks(
+  subject: string,
+  names: readonly string[],
+  registry: Registry,
+): Promise<readonly string[]> {
+  const variants = VARIANTS.get(subject);
   if (variants !== undefined) {
     const shipped = await readShipped(SHIPPED_PLAYBOOKS, registry, [...variants.values()]);
-    io.stdout.write(
-      `${name} (comes with Firedrill) has these variants. The first is the default.\n\n`,
-    );
-    for (const [variant, file] of variants)
-      io.stdout.write(
+    const lines = [...variants].map(
+      ([variant, file]) =>
         `  ${variant.padEnd(16)}${shipped.find((each) => each.name === file)?.title} (${file})\n`,
-      );
-    io.stdout.write(
-      `\nRun one: firedrill run ${name} --set ${VARIANT}=VARIANT\nEach has its own limits and history, under the name in brackets.\n`,
     );
-    return true;
+    return [
+      `${subject} (comes with Firedrill) has these variants. The first is the default.\n\n${lines.join("")}`,
+      "Run one by the name in brackets. Each has its own limits and history.\n",
+    ];
   }
-  const [found] = await readShipped(SHIPPED_PLAYBOOKS, registry, [name]);
-  if (found === undefined) return false;
-  const { title, text } = found;
-  io.stdout.write(`${name} (comes with Firedrill): ${title}\n\n`);
+  const meant = names.filter(
+    (name) =>
+      name === currentName(subject) || storedName(name) === subject || basename(name) === subject,
+  );
+  if (meant.length === 0) return [];
+  return (await readShipped(SHIPPED_PLAYBOOKS, registry, meant)).map(describePlaybook);
+}
+
+function describePlaybook({ name, title, text }: Shipped): string {
   const next = name.startsWith("suites/")
     ? [`Run it:  firedrill run --target kind ${name}`]
     : [
@@ -107,7 +119,9 @@ async function explainPlaybook(io: Io, name: string, registry: Registry): Promis
         `Run it:                 firedrill run ${name}`,
         `Write a copy to change: firedrill init --from ${name}`,
       ];
-  io.stdout.write(`${next.join("\n")}\n\n`);
-  io.stdout.write(text.replace(/^# yaml-language-server: .*\n/, ""));
-  return true;
+  return [
+    `${name} (comes with Firedrill): ${title}`,
+    next.join("\n"),
+    text.replace(/^# yaml-language-server: .*\n/, ""),
+  ].join("\n\n");
 }

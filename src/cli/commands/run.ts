@@ -187,7 +187,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw createError(
       "USAGE",
       say`no playbook was specified`,
-      say`for example: firedrill run leader-crash; see: firedrill list`,
+      say`for example: firedrill run etcd/leader-crash; see: firedrill list`,
     );
   }
   const registry = await loadRegistry();

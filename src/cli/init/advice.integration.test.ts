@@ -42,10 +42,10 @@ test.each([
 test("a copy has no example owner, and its path is quoted", async () => {
   const cwd = folder();
   const { out } = await invokeCli(cwd, "init", "--from", "pod-kill", "my drills");
-  expect(out).toContain("plan 'my drills/playbooks/workloads/pod-loss.yaml'");
-  expect(
-    readFileSync(join(cwd, "my drills/playbooks/workloads/pod-loss.yaml"), "utf8"),
-  ).not.toMatch(/^ +owner:/m);
+  expect(out).toContain("plan 'my drills/playbooks/pod-kill.yaml'");
+  expect(readFileSync(join(cwd, "my drills/playbooks/pod-kill.yaml"), "utf8")).not.toMatch(
+    /^ +owner:/m,
+  );
 });
 
 test("every shipped playbook has next steps", async () => {

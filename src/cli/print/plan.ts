@@ -1,10 +1,10 @@
 import type { Io } from "../../app/io.ts";
 import type { Planned } from "../../app/plan/plan.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { displayName, shippedName } from "../../core/playbook-names.ts";
 import { experimentalNotice } from "../../core/stability.ts";
 import { renderPlan } from "../../report/plan-text.ts";
 import { targetText } from "../../targets/index.ts";
-import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { shellWords } from "../../util/shell-words.ts";
 
 export interface PlanPrinting {
@@ -29,8 +29,10 @@ export function printPlan(
       planned.exitCode === EXIT.passed
         ? nextAfterPlan(planned, options.out, again)
         : nextAfterRefusal(options.file);
+    const name = displayName({ name: plan.playbook.name, file: options.file });
+    const shown = { ...plan, playbook: { ...plan.playbook, name } };
     io.stdout.write(
-      renderPlan(plan, digest, findings, facts, options.verbose === true) +
+      renderPlan(shown, digest, findings, facts, options.verbose === true) +
         [...experimentalNotice(planned.experimental), ...next].map((line) => `${line}\n`).join(""),
     );
   }
@@ -59,8 +61,8 @@ function nextAfterPlan(
 
 function nextAfterRefusal(file: string): readonly string[] {
   const next = "Next: fix what is refused above, then plan again.";
-  if (!file.startsWith(SHIPPED_PREFIX)) return [next];
-  const shipped = file.slice(SHIPPED_PREFIX.length).replace(/\.yaml$/, "");
+  const shipped = shippedName(file);
+  if (shipped === null) return [next];
   return [next, `To change the playbook, copy it: firedrill init --from ${shipped}`];
 }
 

@@ -1,7 +1,7 @@
 // The first screen of `firedrill list`.
 import type { Fit } from "../../app/playbooks/fit.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import { releasedName } from "../../playbook/moved.ts";
+import { releasedName } from "../../core/playbook-names.ts";
 import { QUESTIONS } from "../../playbook/questions.ts";
 import type { Shipped } from "../../playbook/shipped.ts";
 import { VARIANTS } from "../../playbook/variants.ts";

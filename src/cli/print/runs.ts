@@ -5,6 +5,7 @@ import { listNotRun } from "../../app/run/list-not-run.ts";
 import type { RunDone } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
+import { displayName } from "../../core/playbook-names.ts";
 import { STATUS_TEXT } from "../../core/records/drill-status.ts";
 import { featureRunViews } from "../../features/joined/run-views.ts";
 import type { Suite } from "../../report/run/suite.ts";
@@ -54,11 +55,11 @@ export async function printRuns(
   }
   if (repeat > 1) {
     const { renderRepeats, summarizeRepeats } = await import("../../report/run/repeat.ts");
-    for (const records of groupBy(
+    for (const [playbook, records] of groupBy(
       done.flatMap(({ record, isOnce }) => (isOnce === true ? [] : (record ?? []))),
-      ({ run }) => run.playbook.name,
-    ).values())
-      io.stdout.write(`\n${renderRepeats(summarizeRepeats(records), language)}`);
+      ({ run }) => displayName(run.playbook),
+    ))
+      io.stdout.write(`\n${renderRepeats({ ...summarizeRepeats(records), playbook }, language)}`);
   } else if (isSuite && !isListOnly)
     io.stdout.write(printLines(["", countOutcomes(suite)], language));
 }
@@ -100,12 +101,17 @@ function listSuite(done: readonly RunDone[], { playbooks = [] }: Printing): Suit
   return {
     runs: [
       ...counting.map(({ playbook, outcome, shown, error, reasons }) => ({
-        name: playbook.name,
+        name: displayName(playbook),
         status: outcome,
         record: shown,
         why: shown === null ? (error ?? reasons[0]) : undefined,
       })),
-      ...waiting.map(({ name }) => ({ name, status: "not run" as const, record: null, why })),
+      ...waiting.map((playbook) => ({
+        name: displayName(playbook),
+        status: "not run" as const,
+        record: null,
+        why,
+      })),
     ],
     leftBroken: done.some(({ exitCode }) => exitCode === EXIT.leftBroken),
   };

@@ -6,14 +6,17 @@ import { run } from "../commands/rbac.ts";
 async function rbac(...set: readonly string[]) {
   const { io, ran } = captureIo(tmpdir());
   return ran(
-    await run(["pod-kill", "coredns-outage", ...set.flatMap((each) => ["--set", each])], io),
+    await run(
+      ["workloads/pod-loss", "network/dns-outage", ...set.flatMap((each) => ["--set", each])],
+      io,
+    ),
   );
 }
 
 const SCALES_DNS = /namespace: "kube-system" \}\nrules:\n(?: {2}.*\n)*.*deployments/;
 
 test("a parameter scoped to one playbook does not move the other's roles", async () => {
-  const { code, out, err } = await rbac("pod-kill.namespace=front");
+  const { code, out, err } = await rbac("workloads/pod-loss.namespace=front");
   expect([
     code,
     out.includes('namespace: "front"'),
@@ -27,14 +30,17 @@ test("a parameter scoped to one playbook does not move the other's roles", async
 
 test("a note warns about roles that move together or use a default namespace", async () => {
   expect((await rbac("namespace=front")).err).toContain(
-    "changes the role's namespace for all of these playbooks: pod-kill, coredns-outage",
+    "changes the role's namespace for all of these playbooks: workloads/pod-loss, network/dns-outage",
   );
-  expect((await rbac()).err).toContain("--set pod-kill.namespace=NAMESPACE");
+  expect((await rbac()).err).toContain("--set workloads/pod-loss.namespace=NAMESPACE");
 });
 
-test.each(["pod-kil.namespace=a", "pod-kill.hold=1s"])("--set %s is refused", async (set) => {
-  expect(await rbac(set)).toMatchObject({
-    code: 2,
-    err: expect.stringContaining("pod-kill.namespace") as string,
-  });
-});
+test.each(["pod-kil.namespace=a", "workloads/pod-loss.hold=1s"])(
+  "--set %s is refused",
+  async (set) => {
+    expect(await rbac(set)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining("workloads/pod-loss.namespace") as string,
+    });
+  },
+);

@@ -1,6 +1,7 @@
 // Warnings to read before applying the printed roles. A role replaces any of the same name, and
 // some namespaces are only defaults.
 import type { Playbook } from "../../core/playbook.ts";
+import { displayName } from "../../core/playbook-names.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { Roles } from "./roles.ts";
 
@@ -15,7 +16,7 @@ export function roleNotes(
   const moved = Object.entries(set).flatMap(([parameter, value]) => {
     const names = playbooks
       .filter(({ parameters }) => parameters[parameter]?.value === value)
-      .map((each) => each.name);
+      .map(displayName);
     if (names.length < 2 || !hasRole(value)) return [];
     const [given, forOne] = [
       `--set ${parameter}=${value}`,
@@ -32,8 +33,8 @@ export function roleNotes(
           !isSet && /^(app|workloads)\.namespace$/.test(find) && hasRole(value),
       )
       .map(({ parameter, value }) => {
-        const flag = `--set ${playbook.name}.${parameter}=NAMESPACE`;
-        return say`the role for ${playbook.name} is in the playbook's default namespace "${value}". To use another namespace, pass this flag to both "firedrill rbac" and "firedrill run": ${flag}`;
+        const flag = `--set ${displayName(playbook)}.${parameter}=NAMESPACE`;
+        return say`the role for ${displayName(playbook)} is in the playbook's default namespace "${value}". To use another namespace, pass this flag to both "firedrill rbac" and "firedrill run": ${flag}`;
       }),
   );
   const replaces = say`applying these manifests replaces any existing roles named "${name}". To keep the permissions for other playbooks, list all of the service account's playbooks in one command, or choose another --name`;

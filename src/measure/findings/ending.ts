@@ -1,5 +1,6 @@
 // Findings about how a run ended: broken, stopped, refused or voided.
 
+import { shippedName } from "../../core/playbook-names.ts";
 import { reword, sentence, storedEnglish } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { splitAdvice, splitCure } from "../../text/sentences.ts";
@@ -10,7 +11,6 @@ import type { Ending } from "../fold/outcome.ts";
 import { resolveStepName } from "../fold/steps.ts";
 import { joinSentences } from "../fold/words.ts";
 import type { Draft } from "./draft.ts";
-import { shippedName } from "./next-step.ts";
 
 export function endingDrafts(ending: Ending, collected: Collected): readonly Draft[] {
   const { outcome, broken, down, stopped, voided } = ending;
@@ -141,7 +141,7 @@ function settleRefusal(what: Text, index: number, { guards, run }: Collected): P
     permission !== undefined &&
     detail.includes(permission) &&
     run.target.disposable &&
-    shippedName(run) === null
+    shippedName(run.playbook.file) === null
   )
     return {
       what: sentence(reword(what, (words) => words.replace(/(; |；)[^;；]*$/, ""))),

@@ -1,12 +1,12 @@
 // Fits a finding's remedy to how the run was started: a flag for a shipped playbook, a line for the
 // user's own, and a new plan for a real cluster.
 
+import { shippedName } from "../../core/playbook-names.ts";
 import type { RunStarted } from "../../core/records/event.ts";
 import type { NextStep, Remedy } from "../../core/records/finding.ts";
 import type { Invocation } from "../../core/records/invocation.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
 import { say, type Text } from "../../text/say.ts";
-import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import type { Collected } from "../fold/collect.ts";
 import { joinSentences } from "../fold/words.ts";
@@ -28,13 +28,6 @@ const RUN_ONLY_FLAGS = new Set([
 
 interface Rerun extends Invocation {
   readonly playbook: string;
-}
-
-/** Null for the user's own playbook. */
-export function shippedName({ playbook: { file } }: RunStarted): string | null {
-  return file.startsWith(SHIPPED_PREFIX)
-    ? file.slice(SHIPPED_PREFIX.length).replace(/\.yaml$/, "")
-    : null;
 }
 
 export function fitNextStep(draft: Draft, collected: Collected): NextStep<Text> | null {
@@ -69,7 +62,7 @@ function fitRemedy(draft: Draft, collected: Collected): NextStep<Text> | null {
     flags: [],
     set: {},
     ...run.invocation,
-    playbook: shippedName(run) ?? run.playbook.file,
+    playbook: shippedName(run.playbook.file) ?? run.playbook.file,
   };
   const { rerun, ...step } = applyRemedy(
     remedy ?? { change: "nothing" },
@@ -121,7 +114,10 @@ function applyRemedy(remedy: Remedy, advice: Text, same: Rerun, run: RunStarted)
         rerun: { ...same, flags: same.flags.filter(([name]) => name !== remedy.flag) },
       };
     case "hold":
-      return Object.hasOwn(shippedName(run) === null ? same.set : run.parameters, "hold")
+      return Object.hasOwn(
+        shippedName(run.playbook.file) === null ? same.set : run.parameters,
+        "hold",
+      )
         ? { text: advice, rerun: setting("hold", remedy.value) }
         : editPlaybook(
             advice,
@@ -143,7 +139,7 @@ function editPlaybook(
   same: Rerun,
   run: RunStarted,
 ): Fitted {
-  const shipped = shippedName(run);
+  const shipped = shippedName(run.playbook.file);
   if (shipped === null)
     return {
       text: joinSentences(advice, say`Put the line below into ${place}.`),

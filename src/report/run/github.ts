@@ -1,4 +1,6 @@
 // GitHub Actions output for runs: the step summary, and one annotation per problem.
+
+import { displayName } from "../../core/playbook-names.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { ENGLISH, type Language } from "../../text/say.ts";
 import { documentMarkdown } from "../document/markdown.ts";
@@ -36,7 +38,7 @@ export function stepOutputs(records: readonly RunRecord[]): string {
       return {
         rank: ["missed", "inconclusive", "met"].indexOf(verdict),
         used,
-        text: `${run.playbook.name}/${spec.id}: ${measured} (${promise})`,
+        text: `${displayName(run.playbook)}/${spec.id}: ${measured} (${promise})`,
       };
     }),
   );
@@ -100,7 +102,7 @@ export function annotations(
 }
 
 function annotationTitle(record: RunRecord, one: TestCase): string {
-  return `${record.run.playbook.name}: ${one.name}`;
+  return `${displayName(record.run.playbook)}: ${one.name}`;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Several runs of one command as a document.
 
 import type { Outcome } from "../../core/outcome.ts";
+import { displayName } from "../../core/playbook-names.ts";
 import { tallyDrills } from "../../core/records/drill-status.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { featureSections } from "../../features/joined/sections.ts";
@@ -32,7 +33,7 @@ export function worstOutcome(statuses: readonly TabledRun["status"][]): Outcome 
 export function toSuite(records: readonly RunRecord[]): Suite {
   return {
     runs: records.map((record) => ({
-      name: record.run.playbook.name,
+      name: displayName(record.run.playbook),
       status: record.outcome,
       record,
     })),

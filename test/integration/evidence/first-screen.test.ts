@@ -147,7 +147,9 @@ test("the strip's axis marks the fault below the first failure", async () => {
 test("every format has the figure and the next step of a finding", async () => {
   const record = await fold(["etcd/leader-crash", { set: { rto: "1s" } }]);
   const { figure, next } = findLead(record.findings ?? []) ?? {};
-  expect(next?.commands).toEqual(["firedrill run --target memory:model --set rto=1s leader-crash"]);
+  expect(next?.commands).toEqual([
+    "firedrill run --target memory:model --set rto=1s etcd/leader-crash",
+  ]);
   for (const format of ["html", "md", "github", "json", "junit", "ctrf"]) {
     const [top] = renderAs(record, format).split("<details");
     for (const part of [figure, next?.commands[0]]) expect(top, format).toContain(part);

@@ -34,5 +34,5 @@ test("no page has an undescribed field", async () => {
 
 test("our playbooks' yaml-language-server line points to the schema in the repository", () => {
   const first = readFileSync(`${root}playbooks/etcd/leader-crash.yaml`, "utf8").split("\n")[0];
-  expect(first).toBe("# yaml-language-server: $schema=../schema/playbook.schema.json");
+  expect(first).toBe("# yaml-language-server: $schema=../../schema/playbook.schema.json");
 });

@@ -1,15 +1,38 @@
 // Released names, variants and the list by question.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import manifest from "../../../package.json" with { type: "json" };
 import { missingCapability } from "../../../src/app/playbooks/fit.ts";
-import { loadPlaybooks, SHIPPED_PLAYBOOKS } from "../../../src/app/playbooks/load-playbooks.ts";
+import {
+  loadPlaybooks,
+  readNamedPlaybooks,
+  SHIPPED_PLAYBOOKS,
+} from "../../../src/app/playbooks/load-playbooks.ts";
+import { readReleasedPlaybooks } from "../../../src/app/playbooks/released.ts";
 import { loadRegistry } from "../../../src/app/registry.ts";
+import { copyShippedPlaybook } from "../../../src/cli/init/copy.ts";
+import { runCli } from "../../../src/cli/main.ts";
 import { questionRows, renderQuestions } from "../../../src/cli/print/questions.ts";
 import type { Playbook } from "../../../src/core/playbook.ts";
+import {
+  currentName,
+  displayName,
+  FORMER_NAMES,
+  storedName,
+} from "../../../src/core/playbook-names.ts";
 import { CAPABILITIES, type Capability } from "../../../src/core/target/target.ts";
-import { readShipped } from "../../../src/playbook/shipped.ts";
+import { readShipped, SUPERSEDED } from "../../../src/playbook/shipped.ts";
 import { VARIANTS } from "../../../src/playbook/variants.ts";
 import { captureIo, invokeCli } from "../../support/run-cli.ts";
 
@@ -70,6 +93,115 @@ test.each(released)(
   },
 );
 
+const inLastRelease = [...readReleasedPlaybooks("0.5.0").keys()];
+
+test.each(inLastRelease)(
+  "%s of 0.5 is found by name, path, require.resolve and init",
+  async (old) => {
+    const [name, path] = [basename(old), join(SHIPPED_PLAYBOOKS, `${currentName(old)}.yaml`)];
+    expect(createRequire(import.meta.url).resolve(`${manifest.name}/playbooks/${old}.yaml`)).toBe(
+      path,
+    );
+    for (const typed of [old, `linked/${old}.yaml`, `firedrill/playbooks/${old}.yaml`]) {
+      const { files } = await readNamedPlaybooks(captureIo(cwd).io, [typed]);
+      expect(
+        files.map(({ text }) => text),
+        typed,
+      ).toEqual([readFileSync(path, "utf8")]);
+    }
+    expect(await copyShippedPlaybook(old, "")).toContain(`\n  name: ${name}\n`);
+  },
+);
+
+test.each([
+  ["control-plane", /^control-plane\//],
+  ["nodes/", /^nodes\//],
+  ["network/*.yaml", /^network\//],
+  ["{data,managed}/*", /^(data|managed)\//],
+  ["etcd-*.yaml", /^etcd-/],
+  ["*.yaml", /^[^/]+$/],
+  ["**/*-lost.yaml", /-lost$/],
+])("%s keeps its released playbooks and order, and gains none", async (typed, members) => {
+  expect(await loadNames([`linked/${typed}`])).toEqual(
+    inLastRelease.filter((name) => members.test(name)).map((name) => basename(name)),
+  );
+});
+
+test("a released folder names what moved in, and a new one has all its files", async () => {
+  expect((await invokeCli(cwd, "validate", "linked/network")).err).toContain(
+    "name them: network/dns-outage\n",
+  );
+  expect(await loadNames(["linked/custom"])).toEqual([
+    "change",
+    "command",
+    "manual",
+    "node-command",
+  ]);
+});
+
+test("--set AREA/NAME.parameter reaches that playbook alone", async () => {
+  const both = ["etcd/quorum-loss", "control-plane/quorum-loss"];
+  const loaded = await load(both, { "etcd/quorum-loss.hold": "77s" });
+  expect(loaded.map(({ parameters }) => parameters["hold"]?.value === "77s")).toEqual([
+    true,
+    false,
+  ]);
+  expect(await load(both, { "static-pods/quorum-loss.hold": "77s" })).toEqual([]);
+});
+
+test("only a shipped playbook is shown as AREA/NAME, also in a checkout", async () => {
+  writeFileSync(join(cwd, "copy.yaml"), await copyShippedPlaybook("pod-kill", ""));
+  const loaded = await load(
+    ["workloads/pod-loss", join(cwd, "copy.yaml")],
+    {},
+    dirname(SHIPPED_PLAYBOOKS),
+  );
+  expect(loaded.map(displayName)).toEqual(["workloads/pod-loss", "pod-kill"]);
+});
+
+test("list --all has current names on a terminal, and released ones for scripts", async () => {
+  const firstWords = (text: string): readonly string[] => text.match(/^[a-z]\S+/gm) ?? [];
+  const { io, ran } = captureIo(cwd);
+  const shown = ran(await runCli(["list", "--all"], { ...io, isTTY: true }));
+  expect(firstWords(shown.out)).toEqual(
+    all.map(({ name }) => name).filter((name) => !SUPERSEDED.has(name)),
+  );
+  const piped = firstWords((await invokeCli(cwd, "list", "--all")).out);
+  expect(piped).toEqual(expect.arrayContaining(inLastRelease));
+  expect(piped.slice(0, 3)).toEqual(["demo", "leader-crash", "alarm-reaches-somebody"]);
+  expect(JSON.parse((await invokeCli(cwd, "list", "--json")).out)).toMatchObject(
+    piped.map((name) => ({ name, displayName: currentName(name) })),
+  );
+});
+
+test.each([
+  ["node-drain", "nodes/node-drain"],
+  ["pod-kill", "workloads/pod-loss"],
+  ["container-kill", "workloads/container-crash"],
+])("explain %s shows the drill, and the playbook %s", async (id, name) => {
+  const [drill, playbook] = (await invokeCli(cwd, "explain", id)).out.split(`${name} (comes with`);
+  expect(drill).toContain(registry.drills.find((each) => each.id === id)?.title);
+  expect(playbook).toContain(`firedrill run ${name}\n`);
+});
+
+test("report trend takes AREA/NAME for the stored name", async () => {
+  cpSync(new URL("../../fixtures/runs", import.meta.url), join(cwd, "reports"), {
+    recursive: true,
+  });
+  const { out, err } = await invokeCli(cwd, "report", "trend", "--json", "etcd/total-loss");
+  expect(out, err).toMatch(/"playbook": ?"total-loss-restore"/);
+});
+
+test("the README maps every stored and former name to its playbook", () => {
+  const readme = readFileSync(join(SHIPPED_PLAYBOOKS, "README.md"), "utf8");
+  const rows = [...FORMER_NAMES].map(
+    ([name, former]) => `| ${storedName(name)} | ${name} | ${former.join(", ")} |`,
+  );
+  expect(readme.split("## Former names")[1]?.match(/^\| [a-z].*/gm)).toEqual(rows.toSorted());
+  for (const [name, instead] of SUPERSEDED)
+    expect(readme).toContain(`\`${name}\` (use \`${instead}\`)`);
+});
+
 test("the folder kind/ and patterns in it keep their playbooks and order", async () => {
   const old = released.filter(({ shipped }) => shipped.startsWith("kind/")).map(({ name }) => name);
   for (const typed of [
@@ -95,7 +227,7 @@ test("a user's file comes before an alias, and a missing one is not replaced", a
   for (const name of ["kind/node-lost", "quorum-lost"]) {
     writeFileSync(
       join(own, `playbooks/${name}.yaml`),
-      readFileSync(join(SHIPPED_PLAYBOOKS, "demo.yaml")),
+      readFileSync(join(SHIPPED_PLAYBOOKS, "etcd/demo.yaml")),
     );
     expect(await loadNames([name], {}, own)).toEqual(["demo"]);
   }
@@ -108,7 +240,7 @@ test.each([...VARIANTS])(
     expect(all.map((each) => basename(each.name))).not.toContain(name);
     for (const [variant, file] of variants)
       expect(await load([name], { variant })).toMatchObject([
-        { name: basename(file), sha256: (await load([file]))[0]?.sha256 },
+        { name: storedName(file), sha256: (await load([file]))[0]?.sha256 },
       ]);
   },
 );
@@ -131,19 +263,21 @@ test("suites and qualified names pick variants, and a wrong one is an error", as
 });
 
 test("the list names a variant that fits, and never marks an unread target as fitting", () => {
-  expect(questionRows(all, { target: "t", whyNot: () => null }).map(({ fits }) => fits)).toEqual(
-    Array(20).fill("yes"),
-  );
+  expect(questionRows(all, { target: "t", whyNot: () => null }).map(({ fits }) => fits)).toEqual([
+    "",
+    ...Array(20).fill("yes"),
+  ]);
   const fit = {
     target: "t",
     whyNot: ({ name }: Playbook) => (name === "zone-cut-off" ? null : "no SSH"),
   };
   expect(renderQuestions(questionRows(all, fit), fit)).toMatch(
-    /^1 pod-kill.*^✓ zone-down --set variant=cut-off.*^1 doesn't fit: no SSH$/ms,
+    /^1 workloads\/pod-loss.*^✓ managed\/zone-partition.*^1 doesn't fit: no SSH$/ms,
   );
-  expect(questionRows(all, { target: "t", problem: "down" }).map(({ fits }) => fits)).toEqual(
-    Array(20).fill("could not check"),
-  );
+  expect(questionRows(all, { target: "t", problem: "down" }).map(({ fits }) => fits)).toEqual([
+    "",
+    ...Array(20).fill("could not check"),
+  ]);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 // Validates every playbook we ship or print: playbooks/, the drills' examples, the output of
 // `init`, and every yaml fence in the docs.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join, relative } from "node:path";
+import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Ajv } from "ajv";
 import formats from "ajv-formats";
@@ -11,6 +11,7 @@ import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
 import { loadRegistry } from "../../../src/app/registry.ts";
 import { STARTER } from "../../../src/cli/commands/init.ts";
 import type { Playbook } from "../../../src/core/playbook.ts";
+import { storedName } from "../../../src/core/playbook-names.ts";
 import { parseBaseline } from "../../../src/features/readiness/baseline.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
 import { readPlaybooks } from "../../../src/playbook/read.ts";
@@ -46,6 +47,8 @@ function listFiles(folder: string, suffix: string): readonly string[] {
 
 const suites = listFiles("playbooks/suites", ".yaml");
 const shipped = listFiles("playbooks", ".yaml").filter((file) => !suites.includes(file));
+const storedNameOf = (file: string): string =>
+  storedName(file.replace(/^playbooks\/|\.yaml$/g, ""));
 const examples = listFiles("src", "example.yaml");
 
 test.each([...shipped, ...examples])("%s", (file) => {
@@ -84,7 +87,7 @@ test("every drill has an example that runs it, and a playbook of its name or of 
       example,
     ).toBe(true);
     expect(
-      shipped.some((file) => basename(file) === `${id}.yaml`) ||
+      shipped.some((file) => storedNameOf(file) === id) ||
         readFileSync(join(root, "playbooks/databases/patroni.yaml"), "utf8").includes(
           `drill: ${id}\n`,
         ) ||
@@ -94,11 +97,11 @@ test("every drill has an example that runs it, and a playbook of its name or of 
   }
 });
 
-test("playbook names are unique and match their file names", () => {
+test("playbook names are unique and follow from their paths", () => {
   const names = shipped.map(
     (file) => [file, loadPlaybook(readFileSync(join(root, file), "utf8"), file).name] as const,
   );
-  expect(names.filter(([file, name]) => basename(file) !== `${name}.yaml`)).toEqual([]);
+  expect(names.filter(([file, name]) => storedNameOf(file) !== name)).toEqual([]);
   expect(names.map(([, name]) => name)).toEqual([...new Set(names.map(([, name]) => name))]);
 });
 

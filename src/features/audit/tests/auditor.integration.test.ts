@@ -19,7 +19,7 @@ import { buildTrend } from "../report/history/trend.ts";
 
 const PLAYBOOKS = [
   ...REHEARSALS,
-  "leader-crash",
+  "etcd/leader-crash",
   "runbooks/replace-member",
   "sites/postgres-failover",
 ];

@@ -1,6 +1,7 @@
 // An exercise as a document. The first screen is for managers, the rest for participants and
 // auditors.
 
+import { displayName } from "../../../core/playbook-names.ts";
 import type { NextStep } from "../../../core/records/finding.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { documentHtml, environmentTag } from "../../../report/document/html.ts";
@@ -159,11 +160,10 @@ function openExercise(shown: ShownExercise): Opening {
   const { record, runs } = shown;
   const { drills, leftOut, check, state, verdict } = record;
   const opening = openRuns(record, verdict, [
-    ...drills.map(({ playbook, status, run }) => ({
-      name: playbook,
-      status,
-      record: runs.get(run ?? "") ?? null,
-    })),
+    ...drills.map(({ playbook, status, run }) => {
+      const ran = runs.get(run ?? "") ?? null;
+      return { name: ran === null ? playbook : displayName(ran.run.playbook), status, record: ran };
+    }),
     ...leftOut.map(
       ({ playbook }): TabledRun => ({
         name: playbook,

@@ -4,6 +4,7 @@
 import { isLastingChange } from "../../../core/operations/index.ts";
 import type { PlannedStep } from "../../../core/plan.ts";
 import type { Danger } from "../../../core/planning/danger.ts";
+import { displayName } from "../../../core/playbook-names.ts";
 import { approvalTarget } from "../../../core/records/approval.ts";
 import { thresholdText } from "../../../measure/fold/words.ts";
 import { formatInstant, formatJson } from "../../../report/format.ts";
@@ -70,7 +71,7 @@ export function renderExercisePlan(
 }
 
 function drillLines(
-  { title, plan, dangers, longestMs, limits: worded = [], objectives }: PlannedDrill,
+  { file, title, plan, dangers, longestMs, limits: worded = [], objectives }: PlannedDrill,
   index: number,
   startsByMs: number,
   verbose: boolean,
@@ -96,7 +97,7 @@ function drillLines(
   ];
   return [
     [
-      `${index + 1}. ${title} (${plan.playbook.name})`,
+      `${index + 1}. ${title} (${displayName({ name: plan.playbook.name, file })})`,
       ...dangers.map((danger) => DANGER_TEXT[danger]),
     ].join("  "),
     ...details.map((line) => `   ${line}`.trimEnd()),

@@ -2,6 +2,7 @@
 
 import type { ExerciseBrief } from "../../../core/exercise-brief.ts";
 import type { Verdict } from "../../../core/outcome.ts";
+import { storedName } from "../../../core/playbook-names.ts";
 import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
 import { SEVERITIES } from "../../../core/records/proposal.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
@@ -270,8 +271,10 @@ function describeAssumption(
       : concat`${stated} → ${say`not tested: the suite lists no drill under "testedBy" for this assumption`}`;
   const { assumption, testedBy } = stated;
   if (drills === undefined) return say`${assumption} (${listNames(testedBy)})`;
-  const own = drills.filter(({ playbook }) => testedBy.includes(playbook));
-  const missing = testedBy.filter((name) => !own.some(({ playbook }) => playbook === name));
+  const own = drills.filter(({ playbook }) => testedBy.map(storedName).includes(playbook));
+  const missing = testedBy.filter(
+    (name) => !own.some(({ playbook }) => playbook === storedName(name)),
+  );
   const results = joinTexts(
     [
       ...own.map(({ drill, status }) => say`Drill ${drill}: ${STATUS_TEXT[status]}`),

@@ -9,6 +9,7 @@ import { loadRegistry } from "../../../app/registry.ts";
 import { openTarget } from "../../../app/target/open-target.ts";
 import { errorAndCure, errorSummary, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
+import { displayName } from "../../../core/playbook-names.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { resolveDrill } from "../../../runner/plan/resolve-drill.ts";
 import { say, type Text } from "../../../text/say.ts";
@@ -92,11 +93,11 @@ async function planEach(
       facts,
       signal,
     );
-    problems.push(...resolved.reasons.map((why) => say`${playbook.name}: ${why}`));
+    problems.push(...resolved.reasons.map((why) => say`${displayName(playbook)}: ${why}`));
     // Credential problems are permanent, because a round reads the same Secret.
     for (const { guard, message, detail } of resolved.notNow)
       (guard === "credentials" ? problems : notNow).push(
-        say`${playbook.name}: ${message ?? detail}`,
+        say`${displayName(playbook)}: ${message ?? detail}`,
       );
   }
   return { problems, notNow };

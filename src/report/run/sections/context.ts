@@ -1,6 +1,7 @@
 // Context for the measurements: settings and versions, who ran the drill, deviations from the plan,
 // and leftovers.
 
+import { displayName } from "../../../core/playbook-names.ts";
 import { measuresCluster } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { sourceName } from "../../../core/records/source.ts";
@@ -92,7 +93,7 @@ export function runPart(record: RunRecord): Section {
   return {
     id: "run",
     title: say`About this run`,
-    summary: playbook.name,
+    summary: displayName(playbook),
     body: [
       playbook.description !== null && paragraph(playbook.description),
       facts([

@@ -8,6 +8,7 @@ import { LANG_OPTION, languageFor } from "../../../../cli/lang.ts";
 import { expectPositionals } from "../../../../cli/parse-flags.ts";
 import { createError } from "../../../../core/errors.ts";
 import { EXIT } from "../../../../core/outcome.ts";
+import { storedName } from "../../../../core/playbook-names.ts";
 import { printLines } from "../../../../text/layout.ts";
 import { counted, messageJson, say } from "../../../../text/say.ts";
 import { HISTORY_OPTIONS, historyInput } from "../history-input.ts";
@@ -62,7 +63,7 @@ export const bucket: BucketUser = (options) => ({
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
-  const [playbook] = options.positionals;
+  const [playbook] = options.positionals.map(storedName);
   const reportsDir = resolveReportsDir(io, options.text("reports"));
   const metricsFile = options.text("openmetrics");
   if (metricsFile !== undefined && (playbook !== undefined || options.on("json"))) {
@@ -97,7 +98,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (playbook !== undefined && !playbooks.includes(playbook)) {
     throw createError(
       "RUN_UNKNOWN",
-      say`playbook "${playbook}" has never been run`,
+      say`playbook "${options.positionals[0] ?? ""}" has never been run`,
       say`playbooks that have runs: ${playbooks.join(", ") || "none"}`,
     );
   }

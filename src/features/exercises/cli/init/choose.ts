@@ -5,8 +5,8 @@ import { fitToTarget, parseAll } from "../../../../app/playbooks/load-playbooks.
 import { loadRegistry } from "../../../../app/registry.ts";
 import { copyForExercise } from "../../../../cli/init/copy.ts";
 import { errorAndCure, FiredrillError } from "../../../../core/errors.ts";
+import { storedName } from "../../../../core/playbook-names.ts";
 import type { Target, TargetFacts } from "../../../../core/target/target.ts";
-import { storedName } from "../../../../playbook/moved.ts";
 import { type Resolved, resolveDrill } from "../../../../runner/plan/resolve-drill.ts";
 import { sentence } from "../../../../text/layout.ts";
 import { distinctTexts } from "../../../../text/lists.ts";

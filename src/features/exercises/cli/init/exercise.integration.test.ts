@@ -7,6 +7,7 @@ import { captureIo, invokeCli } from "../../../../../test/support/run-cli.ts";
 import { loadPlaybooks } from "../../../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../../app/registry.ts";
 import { writeDraft } from "../../../../cli/init/write-draft.ts";
+import { storedName } from "../../../../core/playbook-names.ts";
 import { readSuite } from "../../../../playbook/suite.ts";
 import { CHINESE } from "../../../../text/languages.ts";
 import { printLines } from "../../../../text/layout.ts";
@@ -34,9 +35,10 @@ test.each(["staging", "production"] as const)(
     expect(playbooks[0]?.parameters["backup"]?.value).toBe("/backups");
     expect(names).toEqual(expect.arrayContaining(["etcd-member-stop", "apiserver-kill"]));
     const summary = printLines(draft.summary, ENGLISH);
-    for (const name of ["node-drain", "control-plane-restore"]) {
+    for (const shipped of ["nodes/node-drain", "control-plane/restore"]) {
+      const name = storedName(shipped);
       expect(names.includes(name)).toBe(environment === "staging");
-      expect(new RegExp(`${name}: .*Run it on a staging`).test(summary)).toBe(
+      expect(new RegExp(`${shipped}: .*Run it on a staging`).test(summary)).toBe(
         environment === "production",
       );
       expect(draft.files.at(-1)?.text).toContain(`testedBy: [${name}]`);

@@ -2,7 +2,7 @@
 // ends up in a report as evidence.
 
 import type { ExerciseBrief } from "../../../../core/exercise-brief.ts";
-import { storedName } from "../../../../playbook/moved.ts";
+import { storedName } from "../../../../core/playbook-names.ts";
 import { oneLine } from "../../../../report/html/escape.ts";
 import { type Language, messageText, say, type Text } from "../../../../text/say.ts";
 import type { Choice } from "./choose.ts";

@@ -53,7 +53,7 @@ export const tailorPodKill: Tailor = async (text, { kube }, signal) => {
     .toSorted((a, b) => b.rank - a.rank || (objectName(a.app) < objectName(b.app) ? -1 : 1));
   if (ranked.length === 0)
     return {
-      reason: say`no Deployment outside the system namespaces has two or more replicas, all ready, and labels of its own; scale one up, or name the pods in a copy: firedrill init --from pod-kill`,
+      reason: say`no Deployment outside the system namespaces has two or more replicas, all ready, and labels of its own; scale one up, or name the pods in a copy: firedrill init --from workloads/pod-loss`,
     };
   const versions = ranked.map(({ app, rank }) => {
     const labels = Object.entries(app.spec?.selector?.matchLabels ?? {});

@@ -1,6 +1,6 @@
 // The names under which shipped playbooks were released. A playbook that moves keeps its
 // metadata.name, the stored name, which is what history, findings and metrics go by.
-import { basename } from "node:path";
+import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
 
 /** By current name, the latest first. The folder kind/ was split up before 0.4. */
 export const FORMER_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
@@ -101,10 +101,29 @@ export function releasedName(name: string): string {
 
 /** Turns AREA/NAME into its metadata.name, and leaves a metadata.name alone. */
 export function storedName(name: string): string {
-  return basename(releasedName(name));
+  return releasedName(name).replace(/.*\//, "");
 }
 
 /** Turns the key AREA/NAME.parameter of --set into one with the stored name. */
 export function storedKey(key: string): string {
   return key.replace(/^[^.]+(?=\.)/, storedName);
+}
+
+/** The name in a shipped playbook's file. Null for the user's own playbook. */
+export function shippedName(file: string): string | null {
+  return file.startsWith(SHIPPED_PREFIX)
+    ? file.slice(SHIPPED_PREFIX.length).replace(/\.yaml$/, "")
+    : null;
+}
+
+/** AREA/NAME for a shipped playbook. A copy, and a run from before a move, keep the stored name. */
+export function displayName({
+  name,
+  file,
+}: {
+  readonly name: string;
+  readonly file: string;
+}): string {
+  const shipped = shippedName(file);
+  return shipped !== null && shipped === currentName(shipped) ? shipped : name;
 }
