@@ -89,7 +89,7 @@ describe("a release", needs(DIR === "" ? "it needs registries: .ci/full release"
     await execa`docker rmi --no-prune ${IMAGE}`;
     await execa`docker pull ${IMAGE}`;
     expect((await execa`docker run --rm ${IMAGE} --version`).stdout).toContain(VERSION);
-    await execa`docker run --rm ${IMAGE} validate leader-crash`;
+    await execa`docker run --rm ${IMAGE} validate etcd/leader-crash`;
     await execa`docker rmi ${IMAGE}`;
   });
 
@@ -126,7 +126,7 @@ describe("a release", needs(DIR === "" ? "it needs registries: .ci/full release"
         const output = await runAsUser(
           container,
           npm,
-          `${install()}\nnpx --no firedrill list --all\nfiredrill --version`,
+          `${install()}\nfiredrill list --all\nfiredrill --version`,
         );
         expect(output).not.toMatch(SCRIPT_WARNING);
         expect(output).toContain("leader-crash");
