@@ -58,7 +58,7 @@ afterAll(() => cli[Symbol.asyncDispose]());
 
 test("a run needs no open page", async () => {
   const output = await createReader(cli).runLine("docs/start/exercise.md", "--web", {
-    values: { "leader-crash": short },
+    values: { "etcd/leader-crash": short },
   });
   expect(output).toContain("To watch only: http://127.0.0.1:");
 });
