@@ -99,7 +99,7 @@ export const STABILITY: readonly Area[] = [
       { what: "Prometheus and Alertmanager", short: "Prometheus, Alertmanager", ranOn: "2.42 and 0.25" },
     ],
     experimental: [
-      { what: "buckets at AWS, Google Cloud and Azure", short: "cloud buckets", ranOn: "MinIO, fake-gcs-server 1.56 and Azurite 3.37", help: ["--reports", "--backups", "--compare", "fleet check", "fleet start"], exceptHelp: ["note"] },
+      { what: "buckets at AWS, Google Cloud and Azure", short: "cloud buckets", ranOn: "MinIO, fake-gcs-server 1.56 and Azurite 3.37", help: ["--reports", "--backups", "--compare", "overdue", "report send", "fleet check", "fleet start"], exceptHelp: ["note"] },
       { what: "the clouds' logins for buckets", ranOn: "mock issuers for AWS and for Google's federation; nothing for instance roles and Entra ID" },
       { what: "messages to Slack, Mattermost, Rocket.Chat and Teams", short: "Slack, Teams", ranOn: "a test server" },
     ],
@@ -139,6 +139,12 @@ export const STABILITY: readonly Area[] = [
 ];
 
 export const EXPERIMENTAL: readonly Experimental[] = STABILITY.flatMap((each) => each.experimental);
+
+export function playbookStability(name: string): "stable" | "experimental" {
+  return EXPERIMENTAL.some(({ playbooks = [] }) => playbooks.includes(name))
+    ? "experimental"
+    : "stable";
+}
 
 /** The line that help, `explain` and `plan` print, or none if there are no subjects. */
 export function experimentalNotice(subjects: readonly string[]): readonly string[] {

@@ -9,7 +9,7 @@ import { type CliResult, captureIo, invokeCommand } from "../../../test/support/
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import type { Command } from "../command.ts";
 import * as explain from "./explain.ts";
-import { commands, findCommand, groups, listSubcommands } from "./index.ts";
+import { findCommand, groups, listedCommands, listSubcommands } from "./index.ts";
 import * as init from "./init.ts";
 import * as list from "./list.ts";
 import * as schema from "./schema.ts";
@@ -415,7 +415,8 @@ test("completion offers a subcommand only after its group", async () => {
   expect(groups).toContain("report");
   const zsh = (await run(await findCommand("completion"), ["zsh"])).out;
   const fish = (await run(await findCommand("completion"), ["fish"])).out;
-  for (const { name } of commands) {
+  expect(zsh + fish).not.toContain("in a wave");
+  for (const { name } of listedCommands) {
     const [first = "", verb] = name.split(" ");
     expect(zsh).toContain(`    '${verb ?? first}:`);
     expect(zsh).toContain(`        ${verb ?? first}) _arguments `);

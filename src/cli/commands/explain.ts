@@ -6,6 +6,7 @@ import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import { currentName, storedName } from "../../core/playbook-names.ts";
+import { experimentalNotice, playbookStability } from "../../core/stability.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import { defineWord } from "../../playbook/reference/glossary.ts";
 import { readShipped, type Shipped, shippedNames, suggestShipped } from "../../playbook/shipped.ts";
@@ -121,6 +122,7 @@ function describePlaybook({ name, title, text }: Shipped): string {
       ];
   return [
     `${name} (comes with Firedrill): ${title}`,
+    ...experimentalNotice(playbookStability(name) === "stable" ? [] : ["this playbook"]),
     next.join("\n"),
     text.replace(/^# yaml-language-server: .*\n/, ""),
   ].join("\n\n");

@@ -8,6 +8,7 @@ import type { TargetChoice } from "../../app/target/use-target.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import { releasedName } from "../../core/playbook-names.ts";
+import { playbookStability } from "../../core/stability.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import { readShipped, SUPERSEDED } from "../../playbook/shipped.ts";
 import { oneLine } from "../../report/html/escape.ts";
@@ -63,8 +64,14 @@ export const help: CommandHelp = {
 /** Listed first for scripts. */
 const STARTERS: ReadonlySet<string> = new Set(["etcd/demo", "etcd/leader-crash"]);
 
+const JSON_ONLY: ReadonlySet<string> = new Set(["file", "displayName", "stability"]);
+
 type Row = Readonly<Record<string, string>>;
-type ShippedRow = Row & { readonly name: string };
+type ShippedRow = Row & {
+  readonly name: string;
+  readonly title: string;
+  readonly stability: string;
+};
 
 interface Section {
   /** Shown only if there are several sections. */
@@ -201,12 +208,17 @@ async function shippedRows(
     file: `${folder}${name}.yaml`,
     cadence,
     title,
+    stability: playbookStability(name),
     ...fitColumns(fit, playbook),
   }));
 }
 
 function rowsForPeople(rows: readonly ShippedRow[]): readonly Row[] {
-  return rows.filter(({ name }) => !SUPERSEDED.has(name));
+  return rows
+    .filter(({ name }) => !SUPERSEDED.has(name))
+    .map((row) =>
+      row.stability === "experimental" ? { ...row, title: `${row.title} (experimental)` } : row,
+    );
 }
 
 /** Scripts pick playbooks by name, so they get every row, with its released name and order. */
@@ -220,10 +232,7 @@ function rowsForScripts(rows: readonly ShippedRow[]): readonly Row[] {
 
 /** Column headers appear only on a terminal, because scripts parse these lines. */
 function table(body: readonly Row[], withHeaders: boolean): string {
-  // Users type the name, so the file and the display name are only for JSON output.
-  const columns = Object.keys(body[0] ?? {}).filter(
-    (column) => column !== "file" && column !== "displayName",
-  );
+  const columns = Object.keys(body[0] ?? {}).filter((column) => !JSON_ONLY.has(column));
   const rows = withHeaders
     ? [Object.fromEntries(columns.map((column) => [column, column.toUpperCase()])), ...body]
     : body;

@@ -2,6 +2,7 @@
 import type { Fit } from "../../app/playbooks/fit.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { releasedName } from "../../core/playbook-names.ts";
+import { playbookStability } from "../../core/stability.ts";
 import { QUESTIONS } from "../../playbook/questions.ts";
 import type { Shipped } from "../../playbook/shipped.ts";
 import { VARIANTS } from "../../playbook/variants.ts";
@@ -60,7 +61,7 @@ export function renderQuestions(rows: readonly QuestionRow[], fit: Fit | null): 
     ];
   const width = Math.max(...rows.map((row) => row.displayName.length));
   const line = (row: QuestionRow): string =>
-    `${mark(row).padEnd(1)} ${row.displayName.padEnd(width)}  ${row.question}`;
+    `${mark(row).padEnd(1)} ${row.displayName.padEnd(width)}  ${row.question}${playbookStability(row.displayName) === "stable" ? "" : " (experimental)"}`;
   return [
     ...[...groupBy(rows, ({ topic }) => topic)].flatMap(([topic, same]) => [
       `${topic}:`,

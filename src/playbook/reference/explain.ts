@@ -3,6 +3,7 @@ import type { Assertion } from "../../core/assertion.ts";
 import type { Drill } from "../../core/drill.ts";
 import type { Registry } from "../../core/playbook.ts";
 import type { ProbeKind } from "../../core/probe.ts";
+import { EXPERIMENTAL } from "../../core/stability.ts";
 import { CAPABILITIES, type Capability } from "../../core/target/target.ts";
 import { messageText } from "../../text/say.ts";
 import { suggestFullName } from "../../util/did-you-mean.ts";
@@ -61,6 +62,7 @@ export function explainDrill(drill: Drill): Explanation {
       ["Blast radius", drill.blastRadius],
       ["Confirmed when", drill.effect],
       ["Undo", drill.undoes],
+      ...experimentalFacts(drill.id),
       [
         "Step options",
         step
@@ -106,6 +108,7 @@ export function explainProbe(kind: ProbeKind): Explanation {
     summary: kind.summary,
     facts: [
       ["Needs", describeNeeds(kind.needs)],
+      ...experimentalFacts(kind.id),
       [
         "rows",
         kind.rows === "per-member"
@@ -117,6 +120,13 @@ export function explainProbe(kind: ProbeKind): Explanation {
     rowsTitle: "parameters",
     example: `${kind.id}: { ${[`type: ${kind.id}`, ...samples(own.filter((row) => row.required)), "every: 100ms"].join(", ")} }`,
   };
+}
+
+function experimentalFacts(id: string): Explanation["facts"] {
+  const uses = EXPERIMENTAL.filter(({ parts = [] }) => parts.includes(id)).map(({ what }) => what);
+  return uses.length === 0
+    ? []
+    : [["Experimental", `${uses.join("; ")} (never run on the real thing)`]];
 }
 
 function describeNeeds(capabilities: readonly Capability[]): string {

@@ -130,6 +130,18 @@ describe("the exercise plan", () => {
     expect(memory.performed).toEqual([]);
   });
 
+  test.each(["suite.yaml", "percona.yaml"])(
+    "of %s has one notice of what is experimental, which is not saved",
+    async (file) => {
+      playbook("percona");
+      suite("a.yaml, percona.yaml, { playbook: percona.yaml, set: { hold: 2s } }");
+      const { code, out } = await cli("plan", file, "--target", "cluster:shop", "--out", "p.json");
+      expect(code).toBe(0);
+      expect(out.match(/^Experimental.*the playbook databases\/percona/gm)).toHaveLength(1);
+      expect(readFileSync(join(cwd, "p.json"), "utf8")).not.toMatch(/experimental/i);
+    },
+  );
+
   test("includes every drill that init writes for production", async () => {
     memory = memoryTarget({ kubernetes: "kubeadm", environment: "production" });
     expect((await cli("init", "--for", "cluster:shop")).out).toContain("left out: node-drain");
