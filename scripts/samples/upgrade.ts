@@ -1,6 +1,7 @@
 // The failing upgrade of docs/guides/pull-requests.md, on a disposable kind cluster.
 import { cpSync } from "node:fs";
 import { join } from "node:path";
+import { selectCommands } from "../../test/support/documented-commands.ts";
 import { OPERATOR, ROOT, type Workplace } from "./workplace.ts";
 
 export function recordUpgrade({ dir, run }: Workplace): void {
@@ -10,7 +11,6 @@ export function recordUpgrade({ dir, run }: Workplace): void {
   run(
     "sed -e 's|catalog: {}|catalog: { ports: [8080] }|' -e 's|//catalog/|//catalog:8080/|' old/values.yaml > chart/values.yaml",
   );
-  const target = "--target kind --config application --load-image shop:dev";
-  const releases = "--upgrade-from ./old --deploy ./chart --set paths=web=/";
-  run(`firedrill run --operator ${OPERATOR} ${target} ${releases} application/upgrade`, 1);
+  const [command] = selectCommands("README.md", "--upgrade-from", "Line");
+  run(`${command} --operator ${OPERATOR}`, 1);
 }

@@ -124,7 +124,7 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
       );
       const values = { "/var/backups": "backups" };
       const outputs = [
-        await reader.runLine("README.md", "rehearse-backup", { values }),
+        await reader.shell("firedrill rehearse-backup backups"),
         await reader.runBlock("docs/guides/backups.md", "/var/backups/postgresql", { values }),
         await reader.runLine("docs/guides/database-backups.md", "shop.sql.zst", { values }),
         await reader.runLine("docs/guides/database-backups.md", "pgbackrest://shop"),

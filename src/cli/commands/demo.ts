@@ -84,7 +84,7 @@ function nextSteps({ env }: Io, language: Language): string {
     [
       "",
       say`More to try:`,
-      ...steps.map(([command, what]) => concat`  ${firedrill} ${command.padEnd(18)}  ${what}`),
+      ...steps.map(([command, what]) => concat`  ${firedrill} ${command.padEnd(22)}  ${what}`),
     ],
     language,
   );

@@ -23,6 +23,9 @@ const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
     "docs/guides/backups.md: firedrill rehearse-backup --fetch 'gcloud",
   ],
   "needs a release; .ci/full release runs it in a container": ["docs/start/install.md: sha256sum"],
+  "scripts/record-samples.ts runs it, for the picture below it": [
+    "README.md: firedrill run --target kind",
+  ],
   "starts the tests themselves": [
     "README.md: npm test",
     "README.md: .ci/run",
@@ -38,8 +41,8 @@ const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** The README repeats commands of these pages, word for word. */
-const QUOTED = /^docs\/(start\/exercise|guides\/readiness)\.md/;
+/** The README repeats commands of this page, word for word. */
+const QUOTED = "docs/start/exercise.md";
 
 const excused = Object.values(NOT_RUN).flat();
 const claimed = new Set(

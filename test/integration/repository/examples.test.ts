@@ -23,7 +23,6 @@ const pages = [
   "docs/reference/targets.md",
   "docs/guides/backups.md",
   "docs/guides/fleet.md",
-  "docs/guides/fleet.md",
   "docs/guides/real-clusters.md",
   "kind-configs/README.md",
   "playbooks/README.md",
