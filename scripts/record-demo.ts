@@ -14,6 +14,7 @@ write("demo.sh", "echo '$ firedrill demo'\nfiredrill demo && touch passed\n");
 // It also stops at the end of its input, which a pipe that it holds open never reaches.
 run(`mkfifo input && termtosvg record demo.cast -g ${SCREEN} -c 'sh demo.sh' <> input`);
 run("test -e passed");
-run(`termtosvg render demo.cast demo.svg -t window_frame -m ${MIN_FRAME_MS} -D ${LAST_FRAME_MS}`);
+// The default theme draws bold green, and so the verdict, in nearly its background colour.
+run(`termtosvg render demo.cast demo.svg -t ubuntu -m ${MIN_FRAME_MS} -D ${LAST_FRAME_MS}`);
 copyFileSync(join(dir, "demo.svg"), join(ROOT, "docs/images/demo.svg"));
 rmSync(dir, { recursive: true });

@@ -5,8 +5,8 @@ import { delimiter, join } from "node:path";
 
 export const ROOT = join(import.meta.dirname, "../..");
 export const OPERATOR = "sre-on-call";
-/** Journals name these programs by their paths. */
-const PROGRAMS = ["etcd", "etcdctl", "etcdutl", "helm", "kind", "kubectl"];
+/** Journals record PATH, so these programs are linked into a neutral one. */
+const PROGRAMS = ["docker", "etcd", "etcdctl", "etcdutl", "helm", "kind", "kubectl"];
 
 export interface Workplace {
   readonly dir: string;
@@ -33,7 +33,7 @@ export function createWorkplace(part: string): Workplace {
   }
   const env = {
     ...process.env,
-    PATH: [bin, ...path].join(delimiter),
+    PATH: `${bin}:/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin`,
     FIREDRILL_HOME: join(dir, "home"),
     FIREDRILL_REPORTS: undefined,
     FIREDRILL_LANG: "en",

@@ -11,12 +11,15 @@ const FILES = [
   "{src,playbooks,examples,charts,templates,kind-configs}/**/*.{md,ts,js,sh,yaml,yml,txt,tpl}",
 ];
 const IGNORED = [
+  // The reference includes these, and their links are checked there.
+  "src/**/notes.md",
+
   "**/node_modules/**",
   "**/*.test.ts",
   "test/golden/**",
   "test/fixtures/**/report*",
 ];
-const MENTION = /(?<![\w/-])(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g;
+const MENTION = /(?<![\w/-])(docs\/(?:README|[a-z\d/-]+)\.md)(?:#([\w-]+))?/g;
 
 type Target = Pick<Link, "path" | "anchor">;
 

@@ -9,7 +9,7 @@ import type { RunbookResult, StageResult } from "../core/records/runbook-result.
 
 type Result = RunbookResult<Text>;
 
-/** "docs/restore.md:12", or the file alone if no line is to blame. */
+/** "runbooks/restore.md:12", or the file alone if no line is to blame. */
 export function blamedPlace({ file, at }: Result): string {
   return at === null ? file : `${file}:${at.line}`;
 }
