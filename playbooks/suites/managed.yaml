@@ -14,6 +14,6 @@ spec:
     - ../managed/worker-partition.yaml
     - ../managed/volume-node-partition.yaml
     - ../outages/jetstack-2019.yaml
-    - ../network/dns-outage.yaml
-    - ../nodes/node-drain.yaml
+    - ../workloads/dns-outage.yaml
+    - ../workloads/node-drain.yaml
     - ../dependencies/registry-outage.yaml

@@ -13,7 +13,7 @@ spec:
     - weekly.yaml
     - ../static-pods/apiserver-stop.yaml
     - ../static-pods/apiserver-freeze.yaml
-    - ../control-plane/api-outage.yaml
+    - ../kubernetes/api-outage.yaml
     - ../static-pods/etcd-leader-stop.yaml
     - ../static-pods/etcd-leader-freeze.yaml
     - ../disks/disk-slow.yaml
@@ -24,6 +24,6 @@ spec:
     - ../nodes/node-freeze.yaml
     - ../nodes/power-loss.yaml
     - ../nodes/node-reboot.yaml
-    - ../control-plane/node-loss.yaml
+    - ../kubernetes/control-plane-node-loss.yaml
     - ../maintenance/certificate-renewal.yaml
-    - ../control-plane/restore.yaml
+    - ../kubernetes/restore.yaml

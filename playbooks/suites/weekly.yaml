@@ -10,10 +10,10 @@ metadata:
 spec:
   playbooks:
     - ../maintenance/backup-and-certificates.yaml
-    - ../workloads/container-crash.yaml
+    - ../nodes/container-crash.yaml
     - ../static-pods/apiserver-crash.yaml
     - ../static-pods/etcd-leader-crash.yaml
-    - ../control-plane/controller-manager-crash.yaml
-    - ../control-plane/scheduler-crash.yaml
-    - ../network/dns-outage.yaml
-    - ../nodes/node-drain.yaml
+    - ../kubernetes/controller-manager-crash.yaml
+    - ../kubernetes/scheduler-crash.yaml
+    - ../workloads/dns-outage.yaml
+    - ../workloads/node-drain.yaml

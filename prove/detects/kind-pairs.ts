@@ -26,7 +26,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
     },
   },
   {
-    playbook: "nodes/node-drain",
+    playbook: "workloads/node-drain",
     weakness: "A pod is bound to the drained node: here by a selector, in the source by its volume",
     source: "redpanda-data/redpanda/issues/10409",
     set: ["rto=30s"],
@@ -56,7 +56,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
     },
   },
   {
-    playbook: "control-plane/api-outage",
+    playbook: "kubernetes/api-outage",
     weakness: "The liveness probe fails without the API",
     source: "cloudnativelabs/kube-router/issues/912",
     says: /-\w+ restarted/,
@@ -99,7 +99,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
   },
   // This one comes last, because it leaves the cluster without DNS.
   {
-    playbook: "network/dns-outage",
+    playbook: "workloads/dns-outage",
     weakness: "The Corefile is invalid, which shows only at the next start",
     source: "coredns/coredns/issues/2339",
     objective: "dns-back",

@@ -22,7 +22,7 @@ done`;
 
 export const KUBEADM_PAIRS: readonly RealPair<Kubeadm>[] = [
   {
-    playbook: "control-plane/restore",
+    playbook: "kubernetes/restore",
     weakness: "The application stops serving while the API is down",
     source: "haproxytech/kubernetes-ingress/issues/377",
     objective: "customers-served",
@@ -34,7 +34,7 @@ export const KUBEADM_PAIRS: readonly RealPair<Kubeadm>[] = [
     },
   },
   {
-    playbook: "nodes/node-drain",
+    playbook: "workloads/node-drain",
     weakness: "Two disruption budgets select the same pods",
     source: "gardener/gardener-extension-shoot-dns-service/pull/176",
     says: /more than one|budgets/,
@@ -44,7 +44,7 @@ export const KUBEADM_PAIRS: readonly RealPair<Kubeadm>[] = [
     },
   },
   {
-    playbook: "control-plane/apiserver-crash",
+    playbook: "kubernetes/apiserver-crash",
     weakness: `The load balancer has no health checks; the twin sets \`${LONG_HOLD}\``,
     source: "kubernetes-sigs/kubespray/issues/5663",
     says: BY_UNDO,

@@ -18,8 +18,8 @@ spec:
       - { assumption: A standby scheduler takes over, testedBy: [scheduler-failover] }
   playbooks:
     - etcd/leader-crash
-    - control-plane/scheduler-crash
-    - control-plane/controller-manager-crash
+    - kubernetes/scheduler-crash
+    - kubernetes/controller-manager-crash
 `;
 
 export function recordExercise({ dir, run, write }: Workplace): void {

@@ -1,29 +1,14 @@
 // The names under which shipped playbooks were released. A playbook that moves keeps its
-// metadata.name, the stored name, which is what history, findings and metrics go by.
+// metadata.name, the stored name, which is what history, findings and metrics go by. It must not move
+// into a released folder, whose files a user's shell may list for `run`.
 import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
 
 /** By current name, the latest first. The folder kind/ was split up before 0.4. */
 export const FORMER_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
-    "control-plane/api-outage": ["apiserver-all-lost"],
-    "control-plane/api-overload": ["api-overload"],
-    "control-plane/apiserver-crash": ["apiserver-kill"],
-    "control-plane/apiserver-freeze": ["apiserver-pause"],
-    "control-plane/controller-manager-crash": ["controller-manager-failover"],
-    "control-plane/node-loss": [
-      "control-plane/control-plane-node-lost",
-      "kind/control-plane-node-lost",
-    ],
-    "control-plane/quorum-loss": ["api-quorum-loss"],
-    "control-plane/quota-full": ["api-nospace"],
-    "control-plane/restore": ["control-plane-restore"],
-    "control-plane/scheduler-crash": ["scheduler-failover"],
-    "control-plane/server-crash": ["server-lost"],
     "custom/command": ["command"],
     "custom/manual": ["manual"],
-    "custom/node-command": ["nodes/node-command", "kind/node-command"],
-    "data/cluster-rebuild": ["cluster-rebuild"],
-    "data/etcd-restore": ["backup-rehearsal"],
+    "etcd/backup-rehearsal": ["backup-rehearsal"],
     "etcd/compact": ["etcd-compact"],
     "etcd/defrag": ["etcd-defrag"],
     "etcd/demo": ["demo"],
@@ -43,6 +28,21 @@ export const FORMER_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
     "etcd/snapshot": ["etcd-snapshot"],
     "etcd/snapshot-restore": ["etcd-snapshot-restore"],
     "etcd/total-loss": ["total-loss-restore"],
+    "kubernetes/api-outage": ["apiserver-all-lost"],
+    "kubernetes/api-overload": ["api-overload"],
+    "kubernetes/apiserver-crash": ["apiserver-kill"],
+    "kubernetes/apiserver-freeze": ["apiserver-pause"],
+    "kubernetes/control-plane-node-loss": [
+      "control-plane/control-plane-node-lost",
+      "kind/control-plane-node-lost",
+    ],
+    "kubernetes/controller-manager-crash": ["controller-manager-failover"],
+    "kubernetes/quorum-loss": ["api-quorum-loss"],
+    "kubernetes/quota-full": ["api-nospace"],
+    "kubernetes/rebuild": ["cluster-rebuild"],
+    "kubernetes/restore": ["control-plane-restore"],
+    "kubernetes/scheduler-crash": ["scheduler-failover"],
+    "kubernetes/server-crash": ["server-lost"],
     "maintenance/backup-and-certificates": ["kind/backup-and-certificates"],
     "maintenance/certificate-renewal": ["kind/certificate-renewal"],
     "maintenance/upgrade-rehearsal": ["kind/upgrade-rehearsal"],
@@ -56,14 +56,13 @@ export const FORMER_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
       "network/control-planes-apart",
       "kind/control-planes-apart",
     ],
-    "network/dns-outage": ["coredns-outage"],
     "network/leader-partition": ["network/network-partition", "kind/network-partition"],
     "network/network-service-restart": ["kind/network-service-restart"],
     "nodes/cold-start": ["kind/cold-start"],
+    "nodes/container-crash": ["nodes/container-kill", "kind/container-kill"],
     "nodes/kubelet-stop": ["kind/kubelet-stop"],
-    "nodes/node-drain": ["node-drain"],
+    "nodes/node-command": ["kind/node-command"],
     "nodes/node-freeze": ["nodes/node-lost", "kind/node-lost"],
-    "nodes/node-loss": ["node-offline"],
     "nodes/node-reboot": ["kind/node-reboot"],
     "nodes/power-loss": ["nodes/worker-poweroff", "kind/worker-poweroff"],
     "nodes/volume-node-loss": ["nodes/node-lost-with-volumes", "kind/node-lost-with-volumes"],
@@ -84,7 +83,9 @@ export const FORMER_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
       "kind/etcd-leader-stopped",
     ],
     "static-pods/quorum-loss": ["control-plane/etcd-quorum-lost", "kind/etcd-quorum-lost"],
-    "workloads/container-crash": ["nodes/container-kill", "kind/container-kill"],
+    "workloads/dns-outage": ["coredns-outage"],
+    "workloads/node-drain": ["node-drain"],
+    "workloads/node-loss": ["node-offline"],
     "workloads/pod-loss": ["pod-kill"],
   }),
 );

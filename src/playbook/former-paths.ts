@@ -1,5 +1,5 @@
 // Paths into the installation select the playbooks that they were released with. Otherwise a job
-// that runs control-plane/ would lose its drills, and gain a restore.
+// that runs control-plane/ would lose its drills.
 import { realpath } from "node:fs/promises";
 import { posix, sep } from "node:path";
 import { FORMER_NAMES, releasedName } from "../core/playbook-names.ts";
@@ -7,7 +7,7 @@ import { orUnknown } from "../util/attempt.ts";
 import { shippedNames } from "./shipped.ts";
 
 /** A path that names one of these folders was written for the current layout. */
-const NEW_AREA = /(^|[{,/])(custom|etcd|monitoring|static-pods|workloads)($|[},/])/;
+const NEW_AREA = /(^|[{,/])(custom|etcd|kubernetes|monitoring|static-pods|workloads)($|[},/])/;
 
 interface FormerPath {
   /** The folder of the shipped playbooks, as the path reaches it. */

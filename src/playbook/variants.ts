@@ -9,8 +9,8 @@ export const VARIANT = "variant";
 export const VARIANTS: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
   Object.entries({
     "apiserver-lost": {
-      killed: "control-plane/apiserver-crash",
-      frozen: "control-plane/apiserver-freeze",
+      killed: "kubernetes/apiserver-crash",
+      frozen: "kubernetes/apiserver-freeze",
       "pod-crashed": "static-pods/apiserver-crash",
       "pod-frozen": "static-pods/apiserver-freeze",
       "pod-stopped": "static-pods/apiserver-stop",
@@ -26,11 +26,11 @@ export const VARIANTS: ReadonlyMap<string, ReadonlyMap<string, string>> = new Ma
     "quorum-lost": {
       crashed: "etcd/quorum-loss",
       stopped: "etcd/majority-stop",
-      "api-clients": "control-plane/quorum-loss",
+      "api-clients": "kubernetes/quorum-loss",
       "pod-crashed": "static-pods/quorum-loss",
     },
     "node-down": {
-      silent: "nodes/node-loss",
+      silent: "workloads/node-loss",
       "cut-off": "managed/worker-partition",
       frozen: "nodes/node-freeze",
       "powered-off": "nodes/power-loss",

@@ -16,7 +16,7 @@ import type { World } from "../simulator/model/world.ts";
 import { type Stage, simulate } from "../simulator/simulate.ts";
 
 const PLAYBOOKS = [
-  "control-plane/restore",
+  "kubernetes/restore",
   "dependencies/registry-outage",
   "disks/disk-stall",
   "etcd/member-corruption",

@@ -215,7 +215,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(
       `${TWO_PEOPLE}; firedrill target add shop --no-ssh --allowed-signers allowed_signers`,
     );
-    desk.cli.file("dns.yaml", forProduction("network/dns-outage"));
+    desk.cli.file("dns.yaml", forProduction("workloads/dns-outage"));
     const suite = {
       apiVersion: "firedrill.dev/v1",
       kind: "Suite",

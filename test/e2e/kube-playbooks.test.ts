@@ -37,7 +37,7 @@ describe("Kubernetes playbooks", needs(missing), () => {
       );
       // The sample pods' own tolerations apply, which are shorter than the API server's default of
       // 300 s.
-      if (name === "nodes/node-loss.yaml")
+      if (name === "workloads/node-loss.yaml")
         expect(lab.cli.record().steps[0]?.effect?.because).toMatch(
           /the node's pods tolerate the unreachable taint: (30 s|for ever) \(/,
         );

@@ -92,6 +92,6 @@ test(
       "firedrill rbac pod-kill --service-account firedrill/runner | kubectl --kubeconfig admin apply -f -",
     );
     const refused = await reader.runLine("docs/guides/fleet.md", "helm test", { code: 1 });
-    expect(refused).toMatch(/✗ shop \(staging\): network\/dns-outage: .*deployments/);
+    expect(refused).toMatch(/✗ shop \(staging\): workloads\/dns-outage: .*deployments/);
   },
 );

@@ -288,7 +288,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
       .join("");
     mkdirSync(join(dir, "git", "approvals"), { recursive: true });
     // Its plan, unlike one that names a pod, still fits in the second round.
-    file("git/dns.yaml", forProduction("network/dns-outage"));
+    file("git/dns.yaml", forProduction("workloads/dns-outage"));
     const kubeconfig = file("alpha", await kindKubeconfig("fleet-a", "here"));
     for (const args of [
       ["target", "add", "alpha", "--no-ssh", "--kubeconfig", kubeconfig],
@@ -336,7 +336,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
       }),
     );
     file("artifact/weekly/kill.yaml", forProduction("workloads/pod-loss"));
-    file("artifact/weekly/dns.yaml", forProduction("network/dns-outage"));
+    file("artifact/weekly/dns.yaml", forProduction("workloads/dns-outage"));
     await lab.install({
       playbooks: {
         run: ["suite.yaml"],

@@ -169,21 +169,21 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
     );
   });
 
-  test("custom/node-command passes, and a copy whose undo leaves the Service cut off fails", async () => {
+  test("nodes/node-command passes, and a copy whose undo leaves the Service cut off fails", async () => {
     await using cli = tempCli();
     const reader = createAdministrator(cli);
     spreadPods();
     await reader.shell(
-      "firedrill rbac custom/node-command --nodes-by pod --group sre | kubectl apply -f -",
+      "firedrill rbac nodes/node-command --nodes-by pod --group sre | kubectl apply -f -",
     );
     await reader.shell("firedrill target add shop --nodes-by pod --environment disposable");
     const run = "firedrill run --target cluster:shop --set hold=3s";
-    await reader.shell(`${run} custom/node-command`);
+    await reader.shell(`${run} nodes/node-command`);
     const rule = "FORWARD -p tcp --dport 8080 -j DROP";
     onTestFinished(() => {
       for (const node of workers) docker("exec", node, "sh", "-c", `iptables -D ${rule} || true`);
     });
-    const copy = readFileSync(join(packageDir, "playbooks/custom/node-command.yaml"), "utf8")
+    const copy = readFileSync(join(packageDir, "playbooks/nodes/node-command.yaml"), "utf8")
       .replace(/argv: .*/, `argv: [sh, -c, "touch /run/fault; iptables -I ${rule}"]`)
       .replace(/undo: \[.*/, "undo: [rm, /run/fault]")
       .replace(/effect: .*/, "effect: { argv: [test, -e, /run/fault] }")

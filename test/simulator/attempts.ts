@@ -10,11 +10,11 @@ import type { Values } from "./playbooks.ts";
 import { type Scenario, simulate } from "./simulate.ts";
 
 export const REHEARSALS = [
-  "data/etcd-restore",
+  "etcd/backup-rehearsal",
   "data/database-restore",
   "data/velero-restore",
   "data/cnpg-restore",
-  "data/cluster-rebuild",
+  "kubernetes/rebuild",
 ];
 export const ENDINGS = [
   "good",

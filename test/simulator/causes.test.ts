@@ -24,7 +24,7 @@ test.each([
   ["a StatefulSet's pod", "statefulsets", {}, "out-of-service"],
   ["a pod whose toleration is short already", "deployments", tolerate(5), null],
 ] as const)("%s on a lost node", async (_name, kind, spec, cause) => {
-  const { reasons, outcome } = await drill("nodes/node-loss", {
+  const { reasons, outcome } = await drill("workloads/node-loss", {
     text,
     traits: { tolerationMs: 300_000 },
     prepare: (world) => addCart(world.cluster(), kind),

@@ -11,7 +11,7 @@ import { registry } from "./playbooks.ts";
 test.each([
   ["etcd/follower-crash", ["step.intent", "member.stop", "step.undone"]],
   ["etcd/snapshot-restore", ["step.recovered", "step.settled"]],
-  ["nodes/node-drain", ["kube.drain"]],
+  ["workloads/node-drain", ["kube.drain"]],
   ["sites/postgres-failover", ["step.settled", "postgres-failover.md:2"]],
 ])("%s is restored after a crash at %j", async (name, moments) => {
   nameSeedOnFailure();

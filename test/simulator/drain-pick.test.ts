@@ -25,7 +25,7 @@ function lopsidedTarget(volumes: NonNullable<NonNullable<Pod["spec"]>["volumes"]
 }
 
 test("a drain prefers the team's pods, and a plan of 0.5 keeps its pick", async () => {
-  const [playbook, target] = [await loadShipped("nodes/node-drain"), lopsidedTarget()];
+  const [playbook, target] = [await loadShipped("workloads/node-drain"), lopsidedTarget()];
   const plan = (approvedPlan: string | null) =>
     makeRunPlan({ playbook, registry, seed: 1, approvedPlan }, target, NEVER);
   const fresh = await plan(null);
@@ -39,7 +39,7 @@ test("a refusal for an emptyDir names a --set that works", async () => {
   const target = lopsidedTarget([{ name: "tmp", emptyDir: {} }]);
   const plan = async (set = {}) =>
     makePlan(
-      await loadShipped("nodes/node-drain", { node: "w-2", ...set }),
+      await loadShipped("workloads/node-drain", { node: "w-2", ...set }),
       registry,
       target,
       1,
@@ -52,7 +52,7 @@ test("a refusal for an emptyDir names a --set that works", async () => {
 });
 
 test.each([true, false])("with applications: %s, the result tells if none was hit", async (has) => {
-  const { events } = await drill("nodes/node-drain", {
+  const { events } = await drill("workloads/node-drain", {
     prepare: (world) => {
       if (has) return;
       const { kube } = world.cluster();

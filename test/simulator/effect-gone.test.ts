@@ -56,8 +56,10 @@ test("a check that can't run doesn't verify the undo", async () => {
 });
 
 test("DNS pods may be slow to return, but must return", async () => {
-  expect((await drill("network/dns-outage", { traits: { podStartMs: 90_000 } })).exitCode).toBe(1);
-  const run = await drill("network/dns-outage", { traits: { podsPerNode: 0 } });
+  expect((await drill("workloads/dns-outage", { traits: { podStartMs: 90_000 } })).exitCode).toBe(
+    1,
+  );
+  const run = await drill("workloads/dns-outage", { traits: { podsPerNode: 0 } });
   expect([run.exitCode, run.reasons[0]]).toEqual([4, expect.stringContaining("still there")]);
 });
 

@@ -12,7 +12,7 @@ test.each([
     tried.push(...placing.destinations.map(({ frontPage }) => frontPage !== undefined));
     return placeModelProbe(placing);
   };
-  const run = await drill("control-plane/apiserver-crash", {
+  const run = await drill("kubernetes/apiserver-crash", {
     environment,
     isApproved: true,
     edit: (playbook) => ({ ...playbook, environments: [environment] }),

@@ -149,7 +149,7 @@ test("a check that can't work refuses the run", async () => {
     { assertion: "workloads-available", params: { namespace: "gone" }, withinMs: 0 },
   ];
   using run = await simulate(
-    "nodes/node-drain",
+    "workloads/node-drain",
     edited(({ after }) => ({ after: { ...after, expect: expectGone } })),
   );
   expect(listRefusals(run.events)).toEqual(["measurable"]);

@@ -43,21 +43,21 @@ test("an unknown delay refuses a node's loss, but no drain", async () => {
   const lost = await runBeside("managed/worker-partition", { actsAfterMs: null });
   expect(lost.summary).toContain("autoRepairAfter");
   expect(lost.summary).not.toContain("--set");
-  expect((await runBeside("nodes/node-drain", { actsAfterMs: null })).outcome).toBe("passed");
+  expect((await runBeside("workloads/node-drain", { actsAfterMs: null })).outcome).toBe("passed");
 });
 
 test.each([
   ["managed/worker-partition", "refused"],
   ["nodes/power-loss", "refused"],
   ["nodes/kubelet-stop", "passed"],
-  ["nodes/node-drain", "passed"],
+  ["workloads/node-drain", "passed"],
 ])("beside a group that replaces failed machines, %s is %s", async (name, outcome) => {
   const run = await runBeside(name, { actsOn: "failed-machine", actsAfterMs: null });
   expect(run.outcome).toBe(outcome);
 });
 
 test("a default drain fits into a default autoscaler's ten minutes", async () => {
-  const { outcome, summary } = await runBeside("nodes/node-drain", { drainedAfterMs: 600_000 });
+  const { outcome, summary } = await runBeside("workloads/node-drain", { drainedAfterMs: 600_000 });
   expect(outcome, summary).toBe("passed");
 });
 

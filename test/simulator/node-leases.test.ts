@@ -29,8 +29,8 @@ function failLeaseLists({ target }: Stage, code: ErrorCode, fails = () => true) 
 }
 
 test.each([
-  ["control-plane/apiserver-crash", { set }],
-  ["control-plane/apiserver-crash", { ...REAL, set }],
+  ["kubernetes/apiserver-crash", { set }],
+  ["kubernetes/apiserver-crash", { ...REAL, set }],
   ["etcd/leader-stop", REAL],
 ])(
   "%s fails for a worker that is tied to the victim, but not for its own kubelet",
@@ -48,7 +48,7 @@ test.each([
 );
 
 test("the default hold is long enough without the kubelet's settings", async () => {
-  const run = await drill("control-plane/apiserver-crash", {
+  const run = await drill("kubernetes/apiserver-crash", {
     ...REAL,
     set,
     traits: TIED,
@@ -59,7 +59,7 @@ test("the default hold is long enough without the kubelet's settings", async () 
 });
 
 test.each([{}, REAL])("leaders whose standbys don't take over fail the run: %j", async (how) => {
-  const run = await drill("control-plane/apiserver-crash", {
+  const run = await drill("kubernetes/apiserver-crash", {
     ...how,
     set,
     traits: { standbyMayLead: false },
@@ -94,7 +94,7 @@ test.each([
   [45_000, "passed"],
   [Infinity, "failed"],
 ])("a kubelet that takes %d ms to return after a restore: %s", async (kubeletRetryMs, outcome) => {
-  const run = await drill("control-plane/restore", { traits: { kubeletRetryMs } });
+  const run = await drill("kubernetes/restore", { traits: { kubeletRetryMs } });
   expect(run.outcome).toBe(outcome);
   expect(run.summary.includes("Heartbeats were still missing")).toBe(outcome === "failed");
 });

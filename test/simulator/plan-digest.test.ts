@@ -36,8 +36,8 @@ function reword(saved: Plan): Plan {
 
 test.each([
   "etcd/leader-crash",
-  "nodes/node-drain",
-  "control-plane/restore",
+  "workloads/node-drain",
+  "kubernetes/restore",
   "runbooks/lost-quorum",
 ])("each field in the plan of %s is covered or display", async (name) => {
   const saved = await plan(name);
@@ -107,7 +107,7 @@ test("edited sentences can't deceive an approver", async () => {
 test("an approver sees the clean-up as signed, and a runbook's warnings as not verified", async () => {
   const show = async (name: string) =>
     renderApprovable(reword(await plan(name)), "", null).split("As the planner saw it");
-  expect((await show("control-plane/restore"))[0]).toMatch(/Clean-up:\n {2}Step \d: \w+\./);
+  expect((await show("kubernetes/restore"))[0]).toMatch(/Clean-up:\n {2}Step \d: \w+\./);
   const [signed, unsigned] = await show("runbooks/lost-quorum");
   expect(signed).not.toContain("harmless");
   expect(unsigned).toContain("MAY REACH BEYOND THE TARGET: harmless");

@@ -65,10 +65,7 @@ const NO_FAILOVER: Scenario = { traits: { balancerCheckMs: 3_600_000 } };
 
 /** Runs without a verdict, whose next step is enough to get one. */
 export const DOUBTS: Readonly<Record<string, Attempt>> = {
-  "short hold": [
-    "control-plane/apiserver-crash",
-    { ...NO_FAILOVER, set: { hold: "5s", rto: "30s" } },
-  ],
+  "short hold": ["kubernetes/apiserver-crash", { ...NO_FAILOVER, set: { hold: "5s", rto: "30s" } }],
   "short hold, own playbook": [
     "ours",
     {
@@ -80,7 +77,7 @@ export const DOUBTS: Readonly<Record<string, Attempt>> = {
     },
   ],
   "short hold on staging": [
-    "control-plane/apiserver-crash",
+    "kubernetes/apiserver-crash",
     { ...NO_FAILOVER, set: { hold: "5s", rto: "30s" }, environment: "staging", isApproved: true },
   ],
   "unjudged outage": [
@@ -134,15 +131,18 @@ export const DISTURBED: Readonly<Record<string, Attempt>> = {
 const VERDICTS: Readonly<Record<string, Attempt>> = {
   "passed crash": ["etcd/leader-crash"],
   "passed demo": ["etcd/demo"],
-  "passed drain": ["nodes/node-drain"],
+  "passed drain": ["workloads/node-drain"],
   "passed runbook": ["runbooks/replace-member"],
   "passed without DNS": ["network/all-workers-partition"],
   "passed with a limit of its step": ["outages/datadog-2023"],
-  "passed backup": ["data/etcd-restore"],
+  "passed backup": ["etcd/backup-rehearsal"],
   "slow election": ["etcd/leader-crash", { traits: SLOW_ELECTION }],
-  "blocked drain": ["nodes/node-drain", { prepare: (world) => forbidDisruptions(world.cluster()) }],
+  "blocked drain": [
+    "workloads/node-drain",
+    { prepare: (world) => forbidDisruptions(world.cluster()) },
+  ],
   "still down": [
-    "nodes/node-drain",
+    "workloads/node-drain",
     {
       set: { node: "w-1" },
       prepare: (world) => addPolicyEngine(world.cluster()),
@@ -220,9 +220,9 @@ export const RESULTS: Readonly<Record<string, () => Promise<ShownResult>>> = {
     showSuite([
       ["etcd/demo"],
       ["application/worker-loss", { traits: SLOW_PODS, prepare: withCart }],
-      ["control-plane/apiserver-crash"],
+      ["kubernetes/apiserver-crash"],
     ]),
-  "incomplete suite": () => showSuite([["etcd/leader-crash"]], ["nodes/node-drain"]),
+  "incomplete suite": () => showSuite([["etcd/leader-crash"]], ["workloads/node-drain"]),
   exercise: () => showExercise(ENGLISH),
   "exercise in Chinese": () => showExercise(CHINESE),
   "failure in Chinese": async () =>

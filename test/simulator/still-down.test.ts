@@ -23,7 +23,7 @@ const CAUSE = /policy\/engine is still down .* webhook "pods.policy.example.com"
 
 test("a drain that deadlocks a webhook fails soon, and is remembered until it is cured", async () => {
   const { world, home, target, dir, events, exitCode, reasons } = await drill(
-    "nodes/node-drain",
+    "workloads/node-drain",
     DEADLOCK,
   );
   const journal = readJournal(`${dir}/events.jsonl`);
@@ -45,13 +45,13 @@ test("an interrupted run opens with it too", async () => {
     "step.intent",
     ({ interrupt }) => void sleep(10_000, NEVER).then(() => interrupt()),
   );
-  const run = await drill("nodes/node-drain", { ...DEADLOCK, onEvent });
+  const run = await drill("workloads/node-drain", { ...DEADLOCK, onEvent });
   expect([run.outcome, run.reasons[0]]).toEqual(["aborted", expect.stringMatching(CAUSE)]);
   expect(run.events.at(-1)?.atMs).toBeLessThan(100_000);
 });
 
 test("recover remembers what the dead runner's drain left down", async () => {
-  using run = await recordCrashPoints("nodes/node-drain", DEADLOCK);
+  using run = await recordCrashPoints("workloads/node-drain", DEADLOCK);
   const point = run.points.find(({ after }) => after === "step.undone");
   if (point === undefined) throw new Error("nothing was undone");
   const { recover } = await crashAt(run, point);
@@ -63,7 +63,7 @@ test("a workload that the team scales down meanwhile is not down", async () => {
   const onEvent = at("step.undone", ({ world }) =>
     world.cluster().kube.put("deployments", workload("demo", "web", { app: "web" }, 3)),
   );
-  const run = await drill("nodes/node-drain", { onEvent });
+  const run = await drill("workloads/node-drain", { onEvent });
   expect([run.outcome, listEvents(run, "down.checked")]).toEqual([
     "passed",
     [{ found: [], more: 0 }],

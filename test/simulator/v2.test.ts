@@ -280,7 +280,7 @@ test("a restore compares the keys", async () => {
   expect(checks.at(-1)).toMatchObject({ assertion: "keys-kept", phase: "after", ok: true });
 });
 
-test.each(["control-plane/apiserver-crash", "control-plane/apiserver-freeze"])(
+test.each(["kubernetes/apiserver-crash", "kubernetes/apiserver-freeze"])(
   "a real cluster's few samples never pass %s without failover",
   async (name) => {
     for (let seed = 1; seed <= 6; seed++) {
@@ -337,7 +337,7 @@ test("an optional objective does without a probe that has nothing to ask, but a 
   ).toBe("inconclusive");
 });
 
-test.each(["etcd/leader-crash", "etcd/leader-freeze", "control-plane/apiserver-crash"])(
+test.each(["etcd/leader-crash", "etcd/leader-freeze", "kubernetes/apiserver-crash"])(
   "%s passes on a healthy real cluster with its short hold",
   async (name) => {
     for (let seed = 1; seed <= 3; seed++) {

@@ -18,12 +18,12 @@ const WEAKNESSES: readonly (readonly [
     /^"etcd-write" had not recovered .*limit 5 s/,
   ],
   [
-    "control-plane/apiserver-crash",
+    "kubernetes/apiserver-crash",
     "a balancer without checks",
     { traits: { balancerCheckMs: Infinity } },
     /"api-read" had not recovered .*limit 3 s/,
   ],
-  ["control-plane/scheduler-crash", "a long lease", { traits: { leaseMs: 35_000 } }, /limit 30 s/],
+  ["kubernetes/scheduler-crash", "a long lease", { traits: { leaseMs: 35_000 } }, /limit 30 s/],
   [
     "workloads/pod-loss",
     "a pod that starts slowly",
@@ -112,7 +112,7 @@ test("a timer that fires while the runner lives voids the result", async () => {
   expect([run.outcome, listEvents(run, "deadman.lapsed").length]).toEqual(["inconclusive", 1]);
 });
 
-test.each(["etcd/leader-crash", "sites/postgres-switchover", "data/cluster-rebuild"])(
+test.each(["etcd/leader-crash", "sites/postgres-switchover", "kubernetes/rebuild"])(
   "the seed alone decides a run of %s",
   async (name) => {
     const trace = async (seed: number) =>

@@ -25,7 +25,7 @@ const LONGEST_MS = 20 * 60_000;
 
 /** Expected `plan` refusals of playbooks that can't run on these machines. */
 const REFUSED: Readonly<Record<string, string>> = {
-  "control-plane/quota-full": "quota is 2 GiB",
+  "kubernetes/quota-full": "quota is 2 GiB",
   "application/pod-crash": "disposable",
   "application/rollback": "disposable",
   "application/rolling-restart": "disposable",
@@ -34,7 +34,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   "application/worker-drain": "disposable",
   "application/worker-loss": "disposable",
   "custom/change": "has no command",
-  "data/cluster-rebuild": "can't target an existing cluster",
+  "kubernetes/rebuild": "can't target an existing cluster",
   "disks/disk-full": "shares its file system",
   "disks/disk-stall": "shares its file system",
   "outages/patroni-2026": "shares its file system",
@@ -47,7 +47,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   "outages/spotify-2018": "can't target an existing cluster",
 };
 const ONLY_DISPOSABLE = new Set([
-  "control-plane/api-overload",
+  "kubernetes/api-overload",
   "outages/jetstack-2019",
   "outages/skyscanner-2021",
 ]);
@@ -55,7 +55,7 @@ const ONLY_DISPOSABLE = new Set([
 const IN_E2E = new Set(["monitoring/alarm-delivery", "custom/manual"]);
 const SETTINGS: Readonly<Record<string, readonly string[]>> = {
   // The flood stops growing once it is felt, and 8 clients aren't always enough for that.
-  "control-plane/api-overload": ["clients=64", "hold=2s"],
+  "kubernetes/api-overload": ["clients=64", "hold=2s"],
   "managed/volume-node-partition": ["hold=5s"],
   "managed/zone-partition": ["zone=site-0"],
   // No probe watches customers here, so only a fixed hold lasts until the pods have moved.
@@ -71,7 +71,7 @@ const isRisky = (name: string): boolean =>
   /restore|total-loss|demo|new-cluster|certificate/.test(name);
 // Playbooks about the user's data run in the suite "data", and runbooks and sites in theirs.
 const names = (await shippedNames(SHIPPED_PLAYBOOKS))
-  .filter((name) => name in REFUSED || !/^(suites|data|databases|runbooks|sites)\//.test(name))
+  .filter((name) => !/^(suites|data|databases|runbooks|sites)\//.test(name))
   .filter((name) => !IN_E2E.has(name))
   .toSorted((a, b) => Number(isRisky(a)) - Number(isRisky(b)));
 
@@ -159,7 +159,7 @@ function sweep(machines: Machines): void {
     await lab.whole();
     spreadPods(machines);
     using _volume = name === "managed/volume-node-partition" ? offerVolume(machines) : null;
-    using _room = name === "nodes/node-loss" ? openControlPlane(machines) : null;
+    using _room = name === "workloads/node-loss" ? openControlPlane(machines) : null;
     if (name in REFUSED) expect(await firedrill(["plan"], EXIT.refused)).toContain(REFUSED[name]);
     else if (ONLY_DISPOSABLE.has(name)) {
       expect(await firedrill(["plan"], EXIT.refused)).toMatch(/disposable|staging/);

@@ -81,7 +81,7 @@ export const help: CommandHelp = {
       what: "an account that can run this playbook, and no other",
     },
     {
-      line: "firedrill rbac workloads/pod-loss network/dns-outage --set workloads/pod-loss.namespace=shop --group sre",
+      line: "firedrill rbac workloads/pod-loss workloads/dns-outage --set workloads/pod-loss.namespace=shop --group sre",
       what: "two playbooks, with a parameter for only one of them",
     },
     {

@@ -7,7 +7,7 @@ async function rbac(...set: readonly string[]) {
   const { io, ran } = captureIo(tmpdir());
   return ran(
     await run(
-      ["workloads/pod-loss", "network/dns-outage", ...set.flatMap((each) => ["--set", each])],
+      ["workloads/pod-loss", "workloads/dns-outage", ...set.flatMap((each) => ["--set", each])],
       io,
     ),
   );
@@ -30,7 +30,7 @@ test("a parameter scoped to one playbook does not move the other's roles", async
 
 test("a note warns about roles that move together or use a default namespace", async () => {
   expect((await rbac("namespace=front")).err).toContain(
-    "changes the role's namespace for all of these playbooks: workloads/pod-loss, network/dns-outage",
+    "changes the role's namespace for all of these playbooks: workloads/pod-loss, workloads/dns-outage",
   );
   expect((await rbac()).err).toContain("--set workloads/pod-loss.namespace=NAMESPACE");
 });

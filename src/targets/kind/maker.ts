@@ -118,7 +118,7 @@ async function start(
       "  kubectl get nodes,pods --all-namespaces",
       ...advice,
       "",
-      `Drill it:  firedrill run --target kind:${name} ${request.deploy === undefined ? "control-plane/apiserver-crash" : "suites/application"}`,
+      `Drill it:  firedrill run --target kind:${name} ${request.deploy === undefined ? "kubernetes/apiserver-crash" : "suites/application"}`,
       `End it:    firedrill down kind:${name}`,
     ],
   };

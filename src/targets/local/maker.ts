@@ -155,7 +155,7 @@ async function start(
             "  kubectl get nodes,pods --all-namespaces",
           ]),
       "",
-      `Drill it:  firedrill run --target local:${name} ${kube === null ? "etcd/leader-crash" : "control-plane/apiserver-crash"}`,
+      `Drill it:  firedrill run --target local:${name} ${kube === null ? "etcd/leader-crash" : "kubernetes/apiserver-crash"}`,
       `End it:    firedrill down ${name}`,
     ],
   };

@@ -6,7 +6,7 @@ import { type Cli, type Ended, packageDir } from "./cli.ts";
 
 /** These fill etcd's quota, so they need a small one. */
 export const FILLING: readonly string[] = [
-  "control-plane/quota-full.yaml",
+  "kubernetes/quota-full.yaml",
   "outages/policy-reports-2023.yaml",
 ];
 
@@ -21,7 +21,7 @@ const ELSEWHERE: ReadonlySet<string> = new Set([
   "outages/spotify-2018.yaml",
   ...FILLING,
   // Needs a thousand nodes and the machine to itself.
-  "control-plane/api-overload.yaml",
+  "kubernetes/api-overload.yaml",
   // Needs Prometheus and Alertmanager.
   "monitoring/alarm-delivery.yaml",
 ]);

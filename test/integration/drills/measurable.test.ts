@@ -67,7 +67,7 @@ test.each([
   ["workloads/pod-loss", { namespace: "billing" }, {}],
   ["workloads/pod-loss", { namespace: "typo" }, {}],
   ["nodes/node-freeze", {}, { namespace: "billing" }],
-  ["network/dns-outage", {}, { name: "rke2-coredns" }],
+  ["workloads/dns-outage", {}, { name: "rke2-coredns" }],
 ])("%s with %o finds %o", async (name, set, found) => {
   expect(await lookUp(loadShipped(name, set).lookups ?? [], cluster(), signal)).toEqual(found);
 });
@@ -83,7 +83,7 @@ test("a probe or a late check that selects nothing is refused", async () => {
   expect(await refusals(loadShipped("workloads/pod-loss"), cluster())).toMatch(
     /probe "workloads" can't work.*"demo"/,
   );
-  expect(await refusals(loadShipped("control-plane/api-outage"), cluster())).toContain(
+  expect(await refusals(loadShipped("kubernetes/api-outage"), cluster())).toContain(
     'no pods in namespace "demo"',
   );
   expect(await refusals(loadShipped("workloads/pod-loss", { namespace: "shop" }), cluster())).toBe(
@@ -92,7 +92,7 @@ test("a probe or a late check that selects nothing is refused", async () => {
 });
 
 test("a check of disruption budgets is refused where there is none, but a drain needs none", async () => {
-  const drain = loadShipped("nodes/node-drain");
+  const drain = loadShipped("workloads/node-drain");
   expect(await refusals(drain, cluster())).not.toContain("pdb-respected");
   const expectation = drain.after.expect
     .filter(({ assertion }) => assertion === "pdb-respected")
@@ -109,8 +109,8 @@ test("canaries without a node are refused, and the suggested fix works", async (
     spec: { taints: [{ key: "team", value: "a", effect: "NoSchedule" }] },
   } as Node);
   const cure = "tolerations: [{ key: team, operator: Exists }]";
-  expect(await refusals(loadShipped("control-plane/scheduler-crash"), kube)).toContain(cure);
-  const cured = loadShipped("control-plane/scheduler-crash", {}, `  canaries: { ${cure} }\n`);
+  expect(await refusals(loadShipped("kubernetes/scheduler-crash"), kube)).toContain(cure);
+  const cured = loadShipped("kubernetes/scheduler-crash", {}, `  canaries: { ${cure} }\n`);
   const tolerant = { ...kube, canaries: { ...cured.canaries, image: "pause" } };
   expect(await refusals(cured, tolerant)).toBe("");
   expect(canaryPodSpec(tolerant)["tolerations"]).toEqual([{ key: "team", operator: "Exists" }]);

@@ -141,7 +141,7 @@ describe.each(ARCHIVED_VERSIONS)("of %s", (version) => {
     expect(records, out + err).toMatchObject([
       { approval: {}, verdict: expect.stringContaining("is not an etcd snapshot") },
     ]);
-    expect(err).toContain(`note: using "data/etcd-restore" of Firedrill ${version}`);
+    expect(err).toContain(`note: using "etcd/backup-rehearsal" of Firedrill ${version}`);
   });
 
   test("a user's edited copy still voids the plan", async () => {

@@ -34,6 +34,7 @@ const GLOBALS: readonly {
     allowed: [
       "app/process-context.ts",
       "targets/local/supervisor.ts",
+      "probes/worker.ts",
       "targets/guardian.ts",
       ...["exec", "process-group", "tied-process", "tool-env"].map((name) => `system/${name}.ts`),
       "system/sandbox/layout.ts",

@@ -10,7 +10,7 @@ import {
 } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { missingCapability } from "../../../src/app/playbooks/fit.ts";
@@ -127,20 +127,24 @@ test.each([
   );
 });
 
-test("a released folder names what moved in, and a new one has all its files", async () => {
-  expect((await invokeCli(cwd, "validate", "linked/network")).err).toContain(
-    "name them: network/dns-outage\n",
+test("no playbook moved into a released folder, where a shell's pattern would pick it up", () => {
+  const folders = new Set(inLastRelease.map(dirname));
+  const movedIn = inLastRelease.filter((old) => {
+    const folder = dirname(currentName(old));
+    return folder !== dirname(old) && folders.has(folder);
+  });
+  expect(movedIn).toEqual([]);
+});
+
+test("a pattern names what it matches only since a move, and a new folder has all its files", async () => {
+  expect((await invokeCli(cwd, "validate", "linked/*/*-outage.yaml")).err).toContain(
+    "name them: kubernetes/api-outage workloads/dns-outage\n",
   );
-  expect(await loadNames(["linked/custom"])).toEqual([
-    "change",
-    "command",
-    "manual",
-    "node-command",
-  ]);
+  expect(await loadNames(["linked/custom"])).toEqual(["change", "command", "manual"]);
 });
 
 test("--set AREA/NAME.parameter reaches that playbook alone", async () => {
-  const both = ["etcd/quorum-loss", "control-plane/quorum-loss"];
+  const both = ["etcd/quorum-loss", "kubernetes/quorum-loss"];
   const loaded = await load(both, { "etcd/quorum-loss.hold": "77s" });
   expect(loaded.map(({ parameters }) => parameters["hold"]?.value === "77s")).toEqual([
     true,
@@ -175,9 +179,9 @@ test("list --all has current names on a terminal, and released ones for scripts"
 });
 
 test.each([
-  ["node-drain", "nodes/node-drain"],
+  ["node-drain", "workloads/node-drain"],
   ["pod-kill", "workloads/pod-loss"],
-  ["container-kill", "workloads/container-crash"],
+  ["container-kill", "nodes/container-crash"],
 ])("explain %s shows the drill, and the playbook %s", async (id, name) => {
   const [drill, playbook] = (await invokeCli(cwd, "explain", id)).out.split(`${name} (comes with`);
   expect(drill).toContain(registry.drills.find((each) => each.id === id)?.title);

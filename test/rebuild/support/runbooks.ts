@@ -10,7 +10,7 @@ const STEP =
 
 /** Runs each step as the run shows it, on the nodes that it names, and then answers. */
 export async function followAsPeople(cli: Cli, ...settings: readonly string[]): Promise<Ended> {
-  const shipped = readFileSync(join(packageDir, "playbooks/data/cluster-rebuild.yaml"), "utf8");
+  const shipped = readFileSync(join(packageDir, "playbooks/kubernetes/rebuild.yaml"), "utf8");
   const playbook = cli.file("people.yaml", shipped.replace(/^ {2}after:/m, `    - ${STEP}\n$&`));
   const after = cli.newestRun();
   const flags = settings.flatMap((setting) => ["--set", setting]);

@@ -52,7 +52,7 @@ export async function addPredictions(
     throw createError(
       "USAGE",
       say`--predict needs a step that loses or drains nodes`,
-      say`use it with a playbook such as nodes/node-freeze, nodes/zone-loss or nodes/node-drain`,
+      say`use it with a playbook such as nodes/node-freeze, nodes/zone-loss or workloads/node-drain`,
     );
   const snapshot = await readSnapshot(io, target);
   const scenarios = faults.map(({ step, how }): Scenario => {

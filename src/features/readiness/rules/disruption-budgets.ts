@@ -43,7 +43,7 @@ export const disruptionBudgets = defineRule({
               subject: name,
               severity: "low",
               what: say`${name} blocks evictions until its operator has moved the workload off the cordoned node.`,
-              fix: say`Leave the PodDisruptionBudget as it is. To confirm that a drain completes: firedrill run ${targetFlags} nodes/node-drain.`,
+              fix: say`Leave the PodDisruptionBudget as it is. To confirm that a drain completes: firedrill run ${targetFlags} workloads/node-drain.`,
             },
           ];
         const manager = budgetManager(budget);

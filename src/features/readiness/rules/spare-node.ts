@@ -17,7 +17,7 @@ const FIXES = {
 export const spareNode = defineRule({
   id: "spare-node",
   title: say`Placement rules let pods move to another node`,
-  why: say`A pod with nowhere to go stays Pending until its node is back. The workload is a replica short during every drain and node failure, and the nodes/node-drain playbook fails.`,
+  why: say`A pod with nowhere to go stays Pending until its node is back. The workload is a replica short during every drain and node failure, and the workloads/node-drain playbook fails.`,
   fix: say`Add a node that the pod may run on, or relax its placement rules.`,
   // Below the default of --fail-on, because an autoscaler may add the missing node.
   severity: "low",

@@ -83,7 +83,7 @@ const SNAPSHOT_FLAGS: readonly Setting[] = [
 ];
 const KINDS = {
   etcd: {
-    playbook: "data/etcd-restore",
+    playbook: "etcd/backup-rehearsal",
     parameters: ["fetch", "kit"],
     flags: ["target", ...SNAPSHOT_FLAGS],
   },
@@ -98,7 +98,7 @@ const KINDS = {
   command: DATABASE,
 } satisfies Readonly<Record<string, Kind>>;
 const REBUILD: Kind = {
-  playbook: "data/cluster-rebuild",
+  playbook: "kubernetes/rebuild",
   parameters: ["fetch", "kit", "nodeImage", "mirror", "images", "keep"],
   flags: [
     "target",

@@ -31,7 +31,7 @@ export function listCandidates(
   });
   return [
     {
-      shipped: "data/etcd-restore",
+      shipped: "etcd/backup-rehearsal",
       assumption: say`Our stored etcd backup can be restored.`,
       ...(backups === undefined
         ? { ruledOut: say`no backup was named with --backups` }
@@ -48,13 +48,13 @@ export function listCandidates(
       shipped: "etcd/leader-move",
       assumption: say`Writes continue while etcd's leadership moves.`,
     },
-    { shipped: "control-plane/scheduler-crash", assumption: say`A standby scheduler takes over.` },
+    { shipped: "kubernetes/scheduler-crash", assumption: say`A standby scheduler takes over.` },
     {
       ...essential("etcd/leader-stop"),
       assumption: say`Writes continue while an etcd member is stopped.`,
     },
     {
-      ...essential("control-plane/apiserver-crash"),
+      ...essential("kubernetes/apiserver-crash"),
       assumption: say`The load balancer routes around a dead API server.`,
     },
     {
@@ -62,7 +62,7 @@ export function listCandidates(
       assumption: say`No acknowledged write is lost when the etcd leader dies.`,
     },
     {
-      ...essential("nodes/node-drain"),
+      ...essential("workloads/node-drain"),
       assumption: say`The other nodes can take a drained node's pods.`,
       tailor: tailorDrain,
       ...(isProduction && {
@@ -70,7 +70,7 @@ export function listCandidates(
       }),
     },
     {
-      ...essential(kube === null ? "etcd/snapshot-restore" : "control-plane/restore"),
+      ...essential(kube === null ? "etcd/snapshot-restore" : "kubernetes/restore"),
       assumption: say`The cluster works again after it is restored from a snapshot.`,
       discardsWrites: true,
       ...(isProduction && {

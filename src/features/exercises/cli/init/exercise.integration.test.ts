@@ -35,7 +35,7 @@ test.each(["staging", "production"] as const)(
     expect(playbooks[0]?.parameters["backup"]?.value).toBe("/backups");
     expect(names).toEqual(expect.arrayContaining(["etcd-member-stop", "apiserver-kill"]));
     const summary = printLines(draft.summary, ENGLISH);
-    for (const shipped of ["nodes/node-drain", "control-plane/restore"]) {
+    for (const shipped of ["workloads/node-drain", "kubernetes/restore"]) {
       const name = storedName(shipped);
       expect(names.includes(name)).toBe(environment === "staging");
       expect(new RegExp(`${shipped}: .*Run it on a staging`).test(summary)).toBe(
