@@ -52,7 +52,7 @@ const ONLY_DISPOSABLE = new Set([
   "outages/skyscanner-2021",
 ]);
 /** These need a person or an Alertmanager, which test/e2e supplies. */
-const IN_E2E = new Set(["monitoring/alarm-delivery", "custom/manual"]);
+const IN_E2E = new Set(["monitoring/alarm-delivery", "etcd/backup-rehearsal", "custom/manual"]);
 const SETTINGS: Readonly<Record<string, readonly string[]>> = {
   // The flood stops growing once it is felt, and 8 clients aren't always enough for that.
   "kubernetes/api-overload": ["clients=64", "hold=2s"],
