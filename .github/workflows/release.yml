@@ -35,12 +35,8 @@ jobs:
         run: |
           # Helm uses Docker's login.
           docker login "$REGISTRY" --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-          # npm needs this token only until the package has a trusted publisher.
-          url=$(npm config get registry)
-          echo "${url#https:}:_authToken=\${NPM_TOKEN}" >>~/.npmrc
       - name: Publish the image, the chart and the package
         env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
           NPM_CONFIG_PROVENANCE: "true"
         run: npm run release -- --publish --tag "$GITHUB_REF_NAME" --registry "$REGISTRY/${GITHUB_REPOSITORY_OWNER,,}"
       - name: Attach the files to the tag
