@@ -1,5 +1,6 @@
 // Runs the pairs on real etcd, PostgreSQL, kind and kubeadm. `--only` matches "GROUP PLAYBOOK".
 
+import { releasedName } from "../../src/core/playbook-names.ts";
 import { resourceStack } from "../../src/util/resource-stack.ts";
 import { startPostgres } from "../../test/e2e/support/postgres.ts";
 import { whyNoMachines } from "../../test/ssh/support/lab.ts";
@@ -21,7 +22,9 @@ export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result
     pairs: readonly RealPair<Lab>[],
     start: () => Promise<Lab>,
   ) {
-    const picked = pairs.filter(({ playbook }) => new RegExp(only).test(`${group} ${playbook}`));
+    const picked = pairs.filter(({ playbook }) =>
+      [playbook, releasedName(playbook)].some((name) => new RegExp(only).test(`${group} ${name}`)),
+    );
     if (picked.length === 0) return;
     await using stack = resourceStack();
     const lab = await start();

@@ -51,7 +51,7 @@ const ONLY_DISPOSABLE = new Set([
   "outages/jetstack-2019",
   "outages/skyscanner-2021",
 ]);
-/** These need a person or an Alertmanager, which test/e2e supplies. */
+/** These need a person, an Alertmanager or a stored backup, which test/e2e supplies. */
 const IN_E2E = new Set(["monitoring/alarm-delivery", "etcd/backup-rehearsal", "custom/manual"]);
 const SETTINGS: Readonly<Record<string, readonly string[]>> = {
   // The flood stops growing once it is felt, and 8 clients aren't always enough for that.

@@ -108,7 +108,7 @@ export async function parseAll(
   noteSameNames(io, playbooks);
   if (playbooks.length === 0 || playbooks.length < files.length) return checked;
   const known = new Set(playbooks.flatMap(({ parameters }) => Object.keys(parameters)));
-  const qualified = new Map(
+  const qualified = new Map<string, string>(
     playbooks.flatMap((playbook) =>
       Object.keys(playbook.parameters).map(
         (each) => [`${playbook.name}.${each}`, `${displayName(playbook)}.${each}`] as const,

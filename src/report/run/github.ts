@@ -38,7 +38,8 @@ export function stepOutputs(records: readonly RunRecord[]): string {
       return {
         rank: ["missed", "inconclusive", "met"].indexOf(verdict),
         used,
-        text: `${displayName(run.playbook)}/${spec.id}: ${measured} (${promise})`,
+        // Scripts read this, so it has the stored name.
+        text: `${run.playbook.name}/${spec.id}: ${measured} (${promise})`,
       };
     }),
   );

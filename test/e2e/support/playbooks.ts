@@ -17,7 +17,9 @@ const ELSEWHERE: ReadonlySet<string> = new Set([
   "etcd/total-loss.yaml",
   "custom/manual.yaml",
   "custom/change.yaml",
-  // Needs a backup.
+  // These need a backup.
+  "etcd/backup-rehearsal.yaml",
+  "kubernetes/rebuild.yaml",
   "outages/spotify-2018.yaml",
   ...FILLING,
   // Needs a thousand nodes and the machine to itself.
@@ -29,16 +31,7 @@ const readPlaybook = (name: string): string =>
   readFileSync(join(packageDir, "playbooks", name), "utf8");
 const needsNodes = (name: string): boolean =>
   /^ {2}target: \{ type: kind/m.test(readPlaybook(name));
-const all = [
-  "control-plane",
-  "custom",
-  "etcd",
-  "monitoring",
-  "network",
-  "nodes",
-  "outages",
-  "workloads",
-]
+const all = ["custom", "etcd", "kubernetes", "monitoring", "outages", "workloads"]
   .flatMap((folder) =>
     readdirSync(join(packageDir, "playbooks", folder)).map((name) => join(folder, name)),
   )
