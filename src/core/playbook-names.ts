@@ -90,6 +90,14 @@ export const FORMER_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
   }),
 );
 
+/** Playbooks that were first shipped after 0.5. */
+const ADDED_NAMES: ReadonlySet<string> = new Set([
+  "application/rollback",
+  "application/store-crash",
+  "application/upgrade",
+  "custom/change",
+]);
+
 /** Turns kind/node-lost into nodes/node-freeze, and leaves other names alone. */
 export function currentName(name: string): string {
   return [...FORMER_NAMES].find(([, former]) => former.includes(name))?.[0] ?? name;
@@ -103,6 +111,12 @@ export function releasedName(name: string): string {
 /** Turns AREA/NAME into its metadata.name, and leaves a metadata.name alone. */
 export function storedName(name: string): string {
   return releasedName(name).replace(/.*\//, "");
+}
+
+/** Where `init --from` writes: a copy overrides its name, but names up to 0.5 lose their area. */
+export function copyPath(name: string): string {
+  const isNew = ADDED_NAMES.has(name) || releasedName(name) !== name;
+  return `playbooks/${isNew ? name : name.replace(/.*\//, "")}.yaml`;
 }
 
 /** Turns the key AREA/NAME.parameter of --set into one with the stored name. */

@@ -3,7 +3,7 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { Problem } from "../core/playbook.ts";
-import { currentName } from "../core/playbook-names.ts";
+import { currentName, releasedName, storedName } from "../core/playbook-names.ts";
 import { onCode, orUnknown } from "../util/attempt.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
@@ -141,7 +141,22 @@ async function findByName(name: string, base: Base): Promise<Found | null> {
         : `using your ${file} for "${name}"; the built-in playbook is ${SHIPPED_PREFIX}${currentName(name)}`;
     return { files: [{ file, path }], note };
   }
-  return shipped === null ? null : foundShipped(name, base.shipped);
+  if (shipped === null) return null;
+  return { ...foundShipped(name, base.shipped), note: await noteUnusedCopy(name, base) };
+}
+
+/** A copy made before a playbook was renamed doesn't override the new name. */
+async function noteUnusedCopy(name: string, base: Base): Promise<string | null> {
+  const former = releasedName(name);
+  if (former === name) return null;
+  const copies = [
+    ...OWN.map(({ folder, ending }) => `${folder}${former}${ending}`),
+    ...[storedName(name), basename(name)].map((each) => `playbooks/${each}.yaml`),
+  ];
+  for (const copy of copies)
+    if ((await orUnknown(stat(resolve(base.folder, copy))))?.isFile() === true)
+      return `using the built-in "${name}"; to use your ${join(base.label, copy)}, give its path`;
+  return null;
 }
 
 async function canEnter(folder: string): Promise<boolean> {

@@ -1,7 +1,7 @@
 // Paths into the installation select the playbooks that they were released with. Otherwise a job
 // that runs control-plane/ would lose its drills.
 import { realpath } from "node:fs/promises";
-import { posix, sep } from "node:path";
+import { sep } from "node:path";
 import { FORMER_NAMES, releasedName } from "../core/playbook-names.ts";
 import { orUnknown } from "../util/attempt.ts";
 import { shippedNames } from "./shipped.ts";
@@ -25,6 +25,7 @@ export async function resolveFormerPath(path: string, shipped: string): Promise<
   if (root === null) return null;
   const wanted = path.slice(root.length + 1);
   if (NEW_AREA.test(wanted)) return null;
+  const selects = await createMatcher(wanted);
   const all = await shippedNames(shipped);
   const matched = all
     .flatMap((name) =>
@@ -32,19 +33,20 @@ export async function resolveFormerPath(path: string, shipped: string): Promise<
         (former) => ({ name, file: `${former}.yaml` }),
       ),
     )
-    .filter(({ file }) => selects(wanted, file))
+    .filter(({ file }) => selects(file))
     .toSorted((a, b) => (a.file < b.file ? -1 : 1));
   if (matched.length === 0) return null;
   const names = matched.map(({ name }) => name);
-  const leftOut = all.filter((name) => selects(wanted, `${name}.yaml`) && !names.includes(name));
+  const leftOut = all.filter((name) => selects(`${name}.yaml`) && !names.includes(name));
   if (leftOut.length === 0 && matched.every(({ name, file }) => file === `${name}.yaml`))
     return null;
   return { root, names, leftOut, isListing: matched[0]?.file !== wanted };
 }
 
-function selects(wanted: string, file: string): boolean {
-  if (/[*?[{]/.test(wanted)) return posix.matchesGlob(file, wanted);
-  return wanted === "" || file === wanted || file.startsWith(`${wanted}/`);
+async function createMatcher(wanted: string): Promise<(file: string) => boolean> {
+  // Node 20 prints a warning for path.matchesGlob.
+  if (/[*?[{]/.test(wanted)) return (await import("picomatch")).default(wanted, { posix: true });
+  return (file) => wanted === "" || file === wanted || file.startsWith(`${wanted}/`);
 }
 
 async function findRoot(path: string, shipped: string): Promise<string | null> {

@@ -280,7 +280,7 @@ test("a restore compares the keys", async () => {
   expect(checks.at(-1)).toMatchObject({ assertion: "keys-kept", phase: "after", ok: true });
 });
 
-test.each(["kubernetes/apiserver-crash", "kubernetes/apiserver-freeze"])(
+test.each(["apiserver-kill", "apiserver-pause"])(
   "a real cluster's few samples never pass %s without failover",
   async (name) => {
     for (let seed = 1; seed <= 6; seed++) {

@@ -23,6 +23,7 @@ export function gateRun(over: Partial<GateRun> = {}): GateRun {
     source: null,
     command: "",
     playbook: "leader-crash",
+    displayName: "etcd/leader-crash",
     playbookDigest: "",
     parameters: {},
     target: "local",

@@ -1,7 +1,8 @@
-import { basename, join } from "node:path";
+import { dirname, join } from "node:path";
 import type { Io } from "../../app/io.ts";
 import { missingFeature } from "../../core/missing-feature.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { copyPath } from "../../core/playbook-names.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";
 import { copyShippedPlaybook, copyShippedRunbooks } from "../init/copy.ts";
@@ -67,7 +68,7 @@ export const help: CommandHelp = {
     { line: "firedrill init", what: "write a first playbook in the current folder" },
     {
       line: "firedrill init --from nodes/node-freeze",
-      what: "a copy to change: playbooks/node-lost.yaml",
+      what: "a copy to change: playbooks/nodes/node-freeze.yaml",
     },
     {
       line: "firedrill init --for cluster:staging --backups /var/backups/etcd",
@@ -140,13 +141,15 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 }
 
 async function draftPlaybook(io: Io, from: string | undefined, folder: string): Promise<Draft> {
-  const path = join(folder, "playbooks", `${basename(from ?? "first-drill")}.yaml`);
-  const text = from === undefined ? STARTER : await copyShippedPlaybook(from, SCHEMA_HEADER);
+  const path = join(folder, copyPath(from ?? "first-drill"));
+  const isInArea = dirname(path) !== join(folder, "playbooks");
+  const header = isInArea ? SCHEMA_HEADER.replace("=./", "=../") : SCHEMA_HEADER;
+  const text = from === undefined ? STARTER : await copyShippedPlaybook(from, header);
   const { describeNextSteps } = await import("../init/next-steps.ts");
   return {
     files: [
       { path, text },
-      ...(from === undefined ? [] : await copyShippedRunbooks(from, join(folder, "playbooks"))),
+      ...(from === undefined ? [] : await copyShippedRunbooks(from, dirname(path))),
     ],
     summary: await describeNextSteps(io, path, text),
   };

@@ -1,10 +1,12 @@
 // Schema of the fleet file. The chart renders the file from its values, whose schema is generated
 // from these definitions.
+
 import { readFileSync } from "node:fs";
 import { z } from "zod";
 import { createError, errorText } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { NAMESPACE_NAME } from "../../core/kube/node-pods.ts";
+import { storedKey } from "../../core/playbook-names.ts";
 import { ENVIRONMENTS } from "../../core/target/environment.ts";
 import { parseDocument } from "../../playbook/document.ts";
 import { renderProblems } from "../../playbook/render-problem.ts";
@@ -240,12 +242,13 @@ export function resolveSettings({ clusters, playbooks }: Fleet, name: string): R
   };
 }
 
+/** Uses stored names, so that a value overrides one given under the playbook's other name. */
 function flatten(set: z.output<typeof values> = {}): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(set).flatMap(([key, each]) =>
       typeof each === "object"
-        ? Object.entries(each).map(([name, own]) => [`${key}.${name}`, String(own)])
-        : [[key, String(each)]],
+        ? Object.entries(each).map(([name, own]) => [storedKey(`${key}.${name}`), String(own)])
+        : [[storedKey(key), String(each)]],
     ),
   );
 }

@@ -1,7 +1,7 @@
 // Fits a finding's remedy to how the run was started: a flag for a shipped playbook, a line for the
 // user's own, and a new plan for a real cluster.
 
-import { shippedName } from "../../core/playbook-names.ts";
+import { copyPath, shippedName } from "../../core/playbook-names.ts";
 import type { RunStarted } from "../../core/records/event.ts";
 import type { NextStep, Remedy } from "../../core/records/finding.ts";
 import type { Invocation } from "../../core/records/invocation.ts";
@@ -152,7 +152,7 @@ function editPlaybook(
       say`Copy the playbook with "firedrill init --from ${shipped}", and put the line below into ${place}.`,
     ),
     line,
-    rerun: { ...same, command: "run", playbook: `playbooks/${shipped.replace(/.*\//, "")}.yaml` },
+    rerun: { ...same, command: "run", playbook: copyPath(shipped) },
   };
 }
 

@@ -13,7 +13,11 @@ export const RULES: Readonly<Record<string, Rule>> = {
   text: { folders: [], packages: [], node: false },
   util: { folders: ["text"], packages: ["fastest-levenshtein", "croner"], node: true },
   core: { folders: ["text", "util"], packages: ["zod"], node: false },
-  playbook: { folders: [...BASE], packages: ["yaml", "zod", "tinyglobby"], node: true },
+  playbook: {
+    folders: [...BASE],
+    packages: ["yaml", "zod", "tinyglobby", "picomatch"],
+    node: true,
+  },
   drills: { folders: [...BASE], packages: ["zod"], node: false },
   assertions: { folders: [...BASE], packages: ["zod"], node: false },
   measure: { folders: [...BASE], packages: [], node: false },

@@ -1,4 +1,5 @@
 // Released names, variants and the list by question.
+
 import {
   cpSync,
   mkdirSync,
@@ -26,14 +27,19 @@ import { runCli } from "../../../src/cli/main.ts";
 import { questionRows, renderQuestions } from "../../../src/cli/print/questions.ts";
 import type { Playbook } from "../../../src/core/playbook.ts";
 import {
+  copyPath,
   currentName,
   displayName,
   FORMER_NAMES,
   storedName,
 } from "../../../src/core/playbook-names.ts";
 import { CAPABILITIES, type Capability } from "../../../src/core/target/target.ts";
+import { plannedPlaybook } from "../../../src/features/exercises/app/admit.ts";
+import type { PlannedDrill } from "../../../src/features/exercises/core/records/exercise.ts";
+import { type Fleet, resolveSettings } from "../../../src/features/fleet/settings.ts";
 import { readShipped, SUPERSEDED } from "../../../src/playbook/shipped.ts";
 import { VARIANTS } from "../../../src/playbook/variants.ts";
+import { sha256 } from "../../../src/util/digest.ts";
 import { captureIo, invokeCli } from "../../support/run-cli.ts";
 
 interface Released {
@@ -119,6 +125,7 @@ test.each([
   ["network/*.yaml", /^network\//],
   ["{data,managed}/*", /^(data|managed)\//],
   ["etcd-*.yaml", /^etcd-/],
+  ["nodes/[!n]*", /^nodes\/[^n]/],
   ["*.yaml", /^[^/]+$/],
   ["**/*-lost.yaml", /-lost$/],
 ])("%s keeps its released playbooks and order, and gains none", async (typed, members) => {
@@ -301,4 +308,64 @@ test.each([
       capabilities: new Set(every.filter((each) => each !== lacking)),
     }),
   ).toMatch(/^needs to/);
+});
+
+test("a copy keeps its AREA/NAME unless that name was released", () => {
+  for (const name of [
+    ...inLastRelease,
+    ...all.flatMap((each) => (each.playbook ? [each.name] : [])),
+  ])
+    expect(copyPath(name)).toBe(
+      `playbooks/${inLastRelease.includes(name) ? basename(name) : name}.yaml`,
+    );
+});
+
+test("AREA/NAME runs the copy that init made of it", async () => {
+  const own = mkdtempSync(join(cwd, "own-"));
+  for (const name of ["etcd/quorum-loss", "kubernetes/quorum-loss"]) {
+    await invokeCli(own, "init", "--from", name);
+    expect(readFileSync(join(own, copyPath(name)), "utf8")).toContain("$schema=../playbook.");
+    expect(await load([name], {}, own)).toMatchObject([{ file: `playbooks/${name}.yaml` }]);
+  }
+});
+
+test.each(["nodes/node-lost", "node-lost", "node-freeze"])(
+  "AREA/NAME says that it passes over the user's %s",
+  async (name) => {
+    const own = mkdtempSync(join(cwd, "own-"));
+    cpSync(join(SHIPPED_PLAYBOOKS, "etcd/demo.yaml"), join(own, `playbooks/${name}.yaml`));
+    expect((await readNamedPlaybooks(captureIo(own).io, ["nodes/node-freeze"])).notes).toEqual([
+      `using the built-in "nodes/node-freeze"; to use your playbooks/${name}.yaml, give its path`,
+    ]);
+  },
+);
+
+test("an exercise of 0.5 finds a former path beside its plan", async () => {
+  const playbook = { sha256: sha256(readReleasedPlaybooks("0.5.0").get("pod-kill") ?? "") };
+  const drill = { file: "linked/pod-kill.yaml", set: {}, plan: { playbook } } as PlannedDrill;
+  const { io } = captureIo(mkdtempSync(join(cwd, "elsewhere-")));
+  expect(await plannedPlaybook(io, drill, "../plan.json", registry)).toMatchObject({ playbook });
+});
+
+test("a fleet's values take AREA/NAME, and the cluster's own win under either name", async () => {
+  const fleet: unknown = {
+    playbooks: { run: ["workloads/pod-loss"], set: { "workloads/pod-loss": { namespace: "all" } } },
+    clusters: {
+      defaults: { set: { "pod-kill": { namespace: "most" } } },
+      settings: {
+        shop: {
+          backup: "velero://schedule/nightly",
+          set: {
+            "workloads/pod-loss": { namespace: "shop" },
+            "data/velero-restore": { maxAge: "77h" },
+          },
+        },
+      },
+    },
+  };
+  const { playbooks, set } = resolveSettings(fleet as Fleet, "shop");
+  expect(await load(playbooks, set)).toMatchObject([
+    { parameters: { namespace: { value: "shop" } } },
+    { parameters: { backup: { value: "velero://schedule/nightly" }, maxAge: { value: "77h" } } },
+  ]);
 });

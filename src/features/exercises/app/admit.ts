@@ -1,12 +1,18 @@
 // Checks that a plan is still valid at run time: same playbooks, same cluster, valid approval.
 // Collects all problems in one pass.
+
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { parseAll, readNamedPlaybooks } from "../../../app/playbooks/load-playbooks.ts";
+import {
+  parseAll,
+  readNamedPlaybooks,
+  SHIPPED_PLAYBOOKS,
+} from "../../../app/playbooks/load-playbooks.ts";
 import type { Playbook, Registry } from "../../../core/playbook.ts";
 import { type Approval, approvalTarget } from "../../../core/records/approval.ts";
 import type { Target } from "../../../core/target/target.ts";
+import { resolveFormerPath } from "../../../playbook/former-paths.ts";
 import { checkApproval } from "../../../runner/guards/approval-guards.ts";
 import { approvalUsedBy } from "../../../runner/guards/used-approvals.ts";
 import { say, type Text } from "../../../text/say.ts";
@@ -23,8 +29,7 @@ export async function plannedPlaybook(
   planFile: string,
   registry: Registry,
 ): Promise<{ readonly playbook: Playbook } | { readonly problem: Text }> {
-  const name =
-    [file, join(dirname(planFile), file)].find((each) => existsSync(resolve(io.cwd, each))) ?? file;
+  const name = await locatePlaybook(io, file, planFile);
   const read = await readNamedPlaybooks(io, [name], {}, plan);
   const [text] = read.files;
   if (text === undefined)
@@ -37,6 +42,15 @@ export async function plannedPlaybook(
   return "playbook" in parsed
     ? parsed
     : { problem: say`${file}: ${parsed.problems.map(({ message }) => message).join("; ")}` };
+}
+
+async function locatePlaybook({ cwd }: Io, file: string, planFile: string): Promise<string> {
+  for (const name of [file, join(dirname(planFile), file)]) {
+    const path = resolve(cwd, name);
+    if (existsSync(path) || (await resolveFormerPath(path, SHIPPED_PLAYBOOKS)) !== null)
+      return name;
+  }
+  return file;
 }
 
 /**

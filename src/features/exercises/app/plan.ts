@@ -8,6 +8,7 @@ import { fitToTarget } from "../../../app/playbooks/load-playbooks.ts";
 import { useTarget } from "../../../app/target/use-target.ts";
 import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
+import { displayName } from "../../../core/playbook-names.ts";
 import { oneLine } from "../../../report/html/escape.ts";
 import { resolveDrill } from "../../../runner/plan/resolve-drill.ts";
 import { exerciseDigest } from "../../../runner/plan/rule.ts";
@@ -91,7 +92,16 @@ export async function planExercise(io: Io, options: SuiteRequest): Promise<Plann
     plannedAt: wallNow().toISOString(),
     drills: drills.map((drill, index) => ({ ...drill, plan: predicted[index] ?? drill.plan })),
     leftOut: resolved.flatMap(({ drill, playbook, reasons }) =>
-      drill === null ? [{ playbook: playbook.name, title: playbook.title, reasons }] : [],
+      drill === null
+        ? [
+            {
+              playbook: playbook.name,
+              displayName: displayName(playbook),
+              title: playbook.title,
+              reasons,
+            },
+          ]
+        : [],
     ),
   };
   const notNow = [

@@ -88,6 +88,7 @@ export function exerciseReader(dir: string): (language: Language) => ShownExerci
     const runs = new Map([...folded].map(([run, record]) => [run, printRecord(record, language)]));
     return {
       record: foldExercise(events, head, runs, deaths),
+      playbookFiles: events[0].data.plan.drills.map(({ file }) => file),
       runs,
       review: readReview(dir).review,
       language,

@@ -65,7 +65,7 @@ export function proposeFindings(
   if (leftOut.length > 0)
     general.push([
       "low",
-      say`These drills can't run on this cluster: ${joinNames(leftOut.map(({ playbook }) => playbook))}. Meet their requirements, or drop them from the exercise.`,
+      say`These drills can't run on this cluster: ${joinNames(leftOut.map(({ playbook, displayName }) => displayName ?? playbook))}. Meet their requirements, or drop them from the exercise.`,
     ]);
   for (const { severity, what } of check?.findings ?? [])
     if (severity === "high") general.push([severity, say`${say`Readiness check`}: ${what}`]);

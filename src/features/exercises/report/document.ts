@@ -160,13 +160,14 @@ function openExercise(shown: ShownExercise): Opening {
   const { record, runs } = shown;
   const { drills, leftOut, check, state, verdict } = record;
   const opening = openRuns(record, verdict, [
-    ...drills.map(({ playbook, status, run }) => {
+    ...drills.map(({ playbook, status, run }, index) => {
       const ran = runs.get(run ?? "") ?? null;
-      return { name: ran === null ? playbook : displayName(ran.run.playbook), status, record: ran };
+      const planned = { name: playbook, file: shown.playbookFiles?.[index] ?? "" };
+      return { name: displayName(ran?.run.playbook ?? planned), status, record: ran };
     }),
     ...leftOut.map(
-      ({ playbook }): TabledRun => ({
-        name: playbook,
+      ({ playbook, displayName: name = playbook }): TabledRun => ({
+        name,
         status: "not run",
         record: null,
         why: say`Can't run on this cluster`,

@@ -56,8 +56,8 @@ export function renderExercisePlan(
       drillLines(drill, index, totalLongestMs(drills.slice(0, index)), verbose),
     ),
     ...(leftOut.length === 0 ? [] : ["Can't run on this cluster, and left out:"]),
-    ...leftOut.flatMap(({ playbook, reasons }) => [
-      `  ${playbook}`,
+    ...leftOut.flatMap(({ playbook, displayName: name = playbook, reasons }) => [
+      `  ${name}`,
       ...reasons.map((reason) => `    - ${messageText(reason)}`),
       "",
     ]),

@@ -20,6 +20,8 @@ import { limitRemarks } from "./audit.ts";
 
 export interface ShownExercise {
   readonly record: FoldedExercise;
+  /** Each drill's planned playbook file, which names a drill that has no run. */
+  readonly playbookFiles?: readonly string[];
   /** Printed in `language`. */
   readonly runs: Runs;
   readonly review: Review | null;

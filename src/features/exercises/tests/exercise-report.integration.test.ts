@@ -15,6 +15,7 @@ import { type Death, findDeath } from "../measure/death.ts";
 import { foldExercise } from "../measure/fold.ts";
 import { exerciseBoard } from "../report/board.ts";
 import { exerciseHtml, exerciseMarkdown } from "../report/document.ts";
+import { renderExercisePlan } from "../report/plan-text.ts";
 import { keyFigures } from "../report/summary.ts";
 
 const [dir = ""] = listExercises(
@@ -177,4 +178,33 @@ test("the page explains the probes in its charts", () => {
   expect(exerciseHtml({ record, runs, review: null, language: ENGLISH })).toContain(
     "redundancy: red while a spare is missing",
   );
+});
+
+test("AREA/NAME names drills that did not run or were left out", () => {
+  const [start] = events;
+  const leftOut = [
+    { playbook: "pod-kill", displayName: "workloads/pod-loss", title: "", reasons: [] },
+  ];
+  const plan = { ...start.data.plan, leftOut };
+  const shown = exerciseReader(dir)(ENGLISH);
+  expect(shown.playbookFiles).toEqual(plan.drills.map(({ file }) => file));
+  const text = exerciseMarkdown({
+    ...shown,
+    record: foldExercise([{ ...start, data: { ...start.data, plan } }], head, new Map()),
+    playbookFiles: ["firedrill/playbooks/static-pods/etcd-leader-crash.yaml"],
+  });
+  expect(text).toContain("static-pods/etcd-leader-crash");
+  expect(text).toContain("workloads/pod-loss");
+  expect(text).not.toContain("pod-kill");
+  expect(renderExercisePlan(plan, "", false)).toContain("left out:\n  workloads/pod-loss\n");
+});
+
+test("testedBy takes AREA/NAME", () => {
+  const assumptions = [
+    { assumption: "A", testedBy: ["static-pods/etcd-leader-crash", "etcd/leader-crash"] },
+  ];
+  const brief = record.brief && { ...record.brief, assumptions };
+  expect(
+    exerciseMarkdown({ record: { ...record, brief }, runs, review: null, language: ENGLISH }),
+  ).toMatch(/Drill 1: \w+; etcd\/leader-crash is not in this exercise/);
 });

@@ -6,7 +6,7 @@ import { errorText } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { ENGLISH, type Language, messageJson, say } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
-import type { Comparison } from "../report/comparison.ts";
+import { type Comparison, withDisplayNames } from "../report/comparison.ts";
 import type { Gate, GateResult } from "./compare.ts";
 
 export interface SavedComparison extends GateResult {
@@ -69,6 +69,6 @@ export async function writeComparisonPage(
   language: Language,
 ): Promise<string> {
   const { renderComparisonHtml } = await import("../report/document.ts");
-  writeFileAtomic(file, renderComparisonHtml(comparison, language), REPORT_MODE);
+  writeFileAtomic(file, renderComparisonHtml(withDisplayNames(comparison), language), REPORT_MODE);
   return file;
 }

@@ -60,6 +60,8 @@ export interface Comparison extends GateRules {
   readonly drills: readonly {
     readonly drill: string;
     readonly playbook: string;
+    /** AREA/NAME for a shipped playbook. */
+    readonly displayName: string;
     readonly parameters: GateRun["parameters"];
     readonly machine: string;
     readonly branch: Branch;
@@ -105,6 +107,7 @@ export function compareDrills(
     drills: drills.map(({ runs, baseline, branch }) => ({
       drill: nameDrill(runs[0], firsts),
       playbook: runs[0].playbook,
+      displayName: runs[0].displayName,
       parameters: runs[0].parameters,
       machine: runs[0].machine,
       branch,
@@ -114,6 +117,22 @@ export function compareDrills(
     })),
     objectives,
   };
+}
+
+/** Names the drills for people. JSON keeps the stored names. */
+export function withDisplayNames(comparison: Comparison): Comparison {
+  const { drills, objectives } = comparison;
+  const names = new Map(
+    drills.map(({ drill, playbook, displayName }) => [
+      drill,
+      `${displayName}${drill.slice(playbook.length)}`,
+    ]),
+  );
+  const rename = <Row extends { readonly drill: string }>(row: Row): Row => ({
+    ...row,
+    drill: names.get(row.drill) ?? row.drill,
+  });
+  return { ...comparison, drills: drills.map(rename), objectives: objectives.map(rename) };
 }
 
 const NOT_COMPARED = {

@@ -1,5 +1,7 @@
 // What the regression gate needs of a run: what it drilled, where, and one reading an objective.
+
 import { countsRequests } from "../../../core/objective.ts";
+import { displayName } from "../../../core/playbook-names.ts";
 import { declaredProbe, isApplicationProbe } from "../../../core/records/customers.ts";
 import type { ObjectiveResult, RunRecord } from "../../../core/records/record.ts";
 import type { Source } from "../../../core/records/source.ts";
@@ -29,6 +31,7 @@ export interface GateRun {
   /** Identifies the process that ran it. */
   readonly command: string;
   readonly playbook: string;
+  readonly displayName: string;
   readonly playbookDigest: string;
   /** Without the names and digests that differ from run to run. */
   readonly parameters: Readonly<Record<string, string>>;
@@ -76,6 +79,7 @@ export function toGateRun(record: RunRecord): GateRun {
     source: run.source ?? null,
     command: `${host.bootId} ${host.pid} ${host.startTime}`,
     playbook: run.playbook.name,
+    displayName: displayName(run.playbook),
     playbookDigest: run.playbook.sha256,
     parameters: Object.fromEntries(
       parameters.map(([name, value]) => [

@@ -220,3 +220,22 @@ test.each([
   expect(text).toContain(said);
   expect(code).toBe(2);
 });
+
+test("people see a shipped playbook as AREA/NAME, and JSON keeps its stored name", async () => {
+  const playbook = {
+    ...BASE.run.playbook,
+    name: "pod-kill",
+    file: "firedrill/playbooks/workloads/pod-loss.yaml",
+  };
+  store("main", USUAL, MAIN, { playbook });
+  store("new", DOUBLED, PULL, { playbook });
+  const { text } = await gate(["main", "new", "--out", "page.html"], {
+    GITHUB_STEP_SUMMARY: join(dir, "summary"),
+  });
+  const files = ["page.html", "summary"].map((name) => readFileSync(join(dir, name), "utf8"));
+  for (const shown of [text, ...files]) {
+    expect(shown).toContain("workloads/pod-loss");
+    expect(shown).not.toContain("pod-kill");
+  }
+  expect((await gateJson()).objectives[0]?.drill).toBe("pod-kill");
+});

@@ -19,6 +19,8 @@ import type { Tailored } from "./tailor.ts";
 const MAX_VERSIONS = 3;
 
 interface ChosenDrill {
+  readonly shipped: string;
+  /** The copy's metadata.name and file name. */
   readonly name: string;
   readonly title: string;
   readonly text: string;
@@ -55,11 +57,11 @@ export async function chooseDrills(
   for (const candidate of listCandidates(target, backups)) {
     const { shipped, assumption, discardsWrites } = candidate;
     const name = storedName(shipped);
-    onProgress(say`planning ${name}`);
+    onProgress(say`planning ${shipped}`);
     const result = await planCandidate(io, target, facts, candidate);
     if ("reason" in result) leftOut.push(leaveOut(candidate, result.reason));
     else {
-      drills.push({ name, assumption, discardsWrites, ...result.drill });
+      drills.push({ shipped, name, assumption, discardsWrites, ...result.drill });
       notNow.push(...result.notNow.map(({ message, detail }) => message ?? detail));
     }
   }

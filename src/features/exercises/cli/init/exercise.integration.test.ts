@@ -41,8 +41,11 @@ test.each(["staging", "production"] as const)(
       expect(new RegExp(`${shipped}: .*Run it on a staging`).test(summary)).toBe(
         environment === "production",
       );
-      expect(draft.files.at(-1)?.text).toContain(`testedBy: [${name}]`);
+      expect(draft.files.at(-1)?.text).toContain(`testedBy: [${shipped}]`);
     }
+    expect(summary).toMatch(
+      /kubernetes\/apiserver-crash .*\n +copied to \S+\/apiserver-kill.yaml; reports call it apiserver-kill/,
+    );
     expect(summary.includes("discards what is written")).toBe(environment === "staging");
     for (const { environments } of playbooks.slice(1))
       expect(environments.includes("production")).toBe(environment === "production");
@@ -67,6 +70,7 @@ test("values from the cluster are escaped, and placeholders stay comments", () =
   const text = 'a"}\nkind: #';
   const drills = [
     {
+      shipped: "area/p",
       name: "p",
       title: "",
       text: "",

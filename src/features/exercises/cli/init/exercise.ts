@@ -39,14 +39,16 @@ export async function draftExercise(
       say`fix one of the reasons above and try again`,
     );
   }
+  const pathOf = (copy: string): string => join(folder, "exercises", name, `${copy}.yaml`);
   const chosen = choice.drills.flatMap((drill) => [
-    concat`  ${drill.name}  ${storedEnglish(drill.title)}`,
+    concat`  ${drill.shipped}  ${storedEnglish(drill.title)}`,
+    concat`    ${say`copied to ${pathOf(drill.name)}; reports call it ${drill.name}`}`,
     ...Object.entries(drill.set).map((pair) => `    ${oneLine(pair.join("="))}`),
   ]);
   return {
     files: [
       ...choice.drills.map((drill) => ({
-        path: join(folder, "exercises", name, `${drill.name}.yaml`),
+        path: pathOf(drill.name),
         text: drill.text,
       })),
       { path: suitePath(folder, name), text: suiteText(choice, name, language, settings) },

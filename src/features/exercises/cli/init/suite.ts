@@ -2,7 +2,6 @@
 // ends up in a report as evidence.
 
 import type { ExerciseBrief } from "../../../../core/exercise-brief.ts";
-import { storedName } from "../../../../core/playbook-names.ts";
 import { oneLine } from "../../../../report/html/escape.ts";
 import { type Language, messageText, say, type Text } from "../../../../text/say.ts";
 import type { Choice } from "./choose.ts";
@@ -25,24 +24,25 @@ export function suiteText(
   // Any JSON string is a valid YAML string.
   const quoted = (text: Text): string => JSON.stringify(messageText(text, language));
   const comment = (text: Text): string => `# ${oneLine(messageText(text, language))}`;
-  const entries = drills.flatMap(({ name, set, discardsWrites }) => {
+  const entries = drills.flatMap(({ shipped, name, set, discardsWrites }) => {
     const values = Object.entries(set).map(([key, value]) => `${key}: ${quoted(value)}`);
     return [
       ...(discardsWrites ? [`    ${comment(warnOfRestore(name))}`] : []),
+      `    # ${shipped}`,
       `    - playbook: ${quoted(`./${folder}/${name}.yaml`)}`,
       ...(values.length === 0 ? [] : [`      set: { ${values.join(", ")} }`]),
     ];
   });
   const untested = leftOut.flatMap(({ shipped, assumption }) =>
-    assumption === undefined ? [] : [{ assumption, name: storedName(shipped) }],
+    assumption === undefined ? [] : [{ assumption, shipped }],
   );
   const paths = Object.entries(settings)
     .flatMap(([key, value]) => (value === undefined ? [] : [`    ${key}: ${quoted(value)}\n`]))
     .join("");
   const assumptions = [...drills, ...untested]
     .map(
-      ({ assumption, name }) =>
-        `      - { assumption: ${quoted(assumption)}, testedBy: [${name}] }\n`,
+      ({ assumption, shipped }) =>
+        `      - { assumption: ${quoted(assumption)}, testedBy: [${shipped}] }\n`,
     )
     .join("");
   const footnotes = [

@@ -67,6 +67,8 @@ export interface ExerciseRecord<Words = string>
   readonly drills: readonly DrillRecord<Words>[];
   readonly leftOut: readonly {
     readonly playbook: string;
+    /** AREA/NAME for a shipped playbook. Absent up to 0.5.0. */
+    readonly displayName?: string;
     readonly title: Words;
     readonly reasons: readonly Words[];
   }[];

@@ -52,6 +52,8 @@ export interface ExercisePlan {
   /** Playbooks that can't run on this cluster. */
   readonly leftOut: readonly {
     readonly playbook: string;
+    /** AREA/NAME for a shipped playbook. Absent up to 0.5.0. */
+    readonly displayName?: string;
     readonly title: string;
     readonly reasons: readonly Text[];
   }[];
@@ -86,7 +88,12 @@ const planShape = z.object({
     )
     .min(1),
   leftOut: z.array(
-    z.object({ playbook: z.string(), title: z.string(), reasons: z.array(z.unknown()) }),
+    z.object({
+      playbook: z.string(),
+      displayName: z.string().optional(),
+      title: z.string(),
+      reasons: z.array(z.unknown()),
+    }),
   ),
 });
 
