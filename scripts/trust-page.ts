@@ -23,14 +23,14 @@ This page has the latest result for each promise, misses included. For bugs in e
 ${CLAIMS.map(summaryRow).join("\n")}
 | [Speed](#speed) | ${summarizeGoals(readResults())} | | |
 
-Run the commands below in a checkout, with \`etcd\` and \`etcdctl\` on PATH; a full disk needs root. [CONTRIBUTING.md](../../CONTRIBUTING.md) says what other clusters need.
-Each result links to its file, which has the details and the machine.
+Run the commands below in a checkout, with \`etcd\` and \`etcdctl\` on PATH; filling a disk needs root. [CONTRIBUTING.md](../../CONTRIBUTING.md) says what other clusters need.
+Each result links to its details.
 
 ${CLAIMS.map(section).join("\n\n")}
 
 ## Speed
 
-[The benchmarks](../../bench/results/latest.md) list the goals for waits that you would feel, with their results, methods and dates.
+[The benchmarks](../../bench/results/latest.md) have the goals and results. Their other measurements include dropped goals that were missed, such as the runner's CPU use and \`check\` on large clusters.
 `;
 }
 
@@ -56,11 +56,12 @@ function summaryRow(claim: Claim): string {
   const result = claim.summarize?.(figures) ?? figures[0] ?? "";
   const isMissed =
     proofs.some(({ failures }) => failures.length > 0) || claim.isMissed?.(figures) === true;
+  const met = claim.caveat === undefined ? "met" : `met; ${claim.caveat}`;
   const anchor = claim.title.toLowerCase().replaceAll(",", "").replaceAll(" ", "-");
   return tableRow([
     `[${claim.title}](#${anchor})`,
     result,
-    isMissed ? "**missed**" : "met",
+    isMissed ? "**missed**" : met,
     [...new Set(proofs.map(({ version }) => version))].join(", "),
   ]);
 }

@@ -10,6 +10,8 @@ export interface Claim {
   readonly summarize?: (figures: readonly string[]) => string;
   /** Judges a goal that the proof reports, but doesn't fail for. */
   readonly isMissed?: (figures: readonly string[]) => boolean;
+  /** Stands beside "met" in the summary. `limits` explains it. */
+  readonly caveat?: string;
   /** Parts of figures that stay in the result's file. */
   readonly details?: RegExp;
 }
@@ -42,14 +44,15 @@ export const CLAIMS: readonly Claim[] = [
       etcd: "detects-real-etcd",
       PostgreSQL: "detects-real-postgres",
     },
-    summarize: summarizePairs,
+    summarize: (figures) => `${summarizePairs(figures)} or were refused`,
+    caveat: "missed on a starved machine",
     details: / for their weakness/g,
     how:
       "A shipped playbook, or `rehearse-backup`, runs on real programs: once healthy, and once on a twin with a weakness from a public report. " +
       "The first run must pass, and the twin must fail for that weakness. kind's timers and some limits are shortened.",
     limits:
-      "Each pair ran once. On kubeadm, the count includes a twin that a guard refuses, and one that the playbook was changed to find. " +
-      "Healthy runs have failed on a starved machine. A cluster that can't pull the probe's image gets no requests, which can hide an outage. " +
+      "Each pair counts once. On kubeadm, the count includes a twin that a guard refuses, and one that the playbook was changed to find. " +
+      "It omits an earlier attempt on kind, in which 2 of 3 healthy runs failed on a starved machine. A cluster that can't pull the probe's image gets no requests, which can hide an outage. " +
       "A pod's loss, DNS, zones, database failovers and Velero have only simulated results.",
   },
   {
@@ -79,8 +82,8 @@ export const CLAIMS: readonly Claim[] = [
       "At an exact line of its journal, or inside `recover`, the runner gets SIGKILL, SIGTERM or Ctrl-C twice, or loses its disk space, its reports folder or its connection. " +
       "After `recover` or the auto-undo timer, etcdctl, kubectl, `/proc` and the machines' consoles must show the cluster as it was. Then another drill has to pass.",
     limits:
-      "These are seeded samples, except that the cells of two sites run in order, and the first eight use SIGKILL. kind and SSH have half of the drills; the test suites kill the others during their hold. " +
-      "The runner's home always survives. Database drills and backup rehearsals are not covered.",
+      "These are seeded samples; two sites ran only with SIGKILL. kind and SSH have half of the drills; the test suites kill the others during their hold. " +
+      "Losing the runner's machine is not tested here, and [some faults then stay](../guides/real-clusters.md#what-undoes-each-fault). Database drills and backup rehearsals are not covered.",
   },
   {
     title: "Every crash point is restored, in a simulator",
@@ -106,6 +109,7 @@ export const CLAIMS: readonly Claim[] = [
   {
     title: "Reports say what a client saw",
     results: { "": "truth-kind" },
+    caveat: "an earlier run missed",
     summarize: (figures) =>
       `${figures.filter((figure) => figure.includes("the client")).length} faults compared with an independent client`,
     details: /, start and end \S+ and \S+ intervals later/g,
@@ -113,7 +117,7 @@ export const CLAIMS: readonly Claim[] = [
       "On kind with default timers, an independent client asks two Services 20 times a second. The victim holds one's only pod, and one of the other's two pods. " +
       "The shares of failed requests must agree within 5 points, and the first Service's outage must start and end within two probe intervals of the client's.",
     limits:
-      "Where half of the requests fail, chance moves the shares, and has caused a miss. A client on another node sees slightly different times. " +
+      "Where half of the requests fail, start and end aren't judged, and chance has caused a miss: 51 % against the client's 46 %. A client on another node sees slightly different times. " +
       "Meshes, network policies, kept connections and reused source ports are not covered.",
   },
   {
@@ -140,6 +144,7 @@ export const CLAIMS: readonly Claim[] = [
   {
     title: "Predictions agree with what Kubernetes then does",
     results: { "": "predict" },
+    caveat: "an earlier run missed",
     how:
       "Each seeded cluster has 3 to 9 simulated nodes, and 9 to 16 workloads with placement rules, volumes, priorities and budgets. " +
       "`check --from` predicts the loss or drain of a node or zone, which the real controller manager and scheduler then handle.",
@@ -151,12 +156,13 @@ export const CLAIMS: readonly Claim[] = [
   {
     title: "The regression gate is quiet, and catches a slower election",
     results: { "": "gate" },
+    caveat: "missed on a starved machine",
     summarize: ([first = ""]) => first.replace("in fives: ", ""),
     how:
       "`etcd/leader-crash` runs in turn with the usual election timeout and with twice that. [The gate](../guides/pull-requests.md) judges 10,000 random draws of five runs against five. " +
       "`--count 0` repeats the draws on the stored runs.",
     limits:
-      "On a starved machine the gate has missed its goal: one slow run among five hides a regression, so prefer a baseline of 20. Other drills and CI runners are not covered.",
+      "On a starved machine the gate caught only 74 %: one slow run among five hides a regression, so prefer a baseline of 20. Other drills and CI runners are not covered.",
   },
   {
     title: "The tests notice when a safety rule is gone",
@@ -178,6 +184,7 @@ export const CLAIMS: readonly Claim[] = [
   {
     title: "Nothing grows over many drills",
     results: { "Local etcd": "soak", kind: "soak-kind" },
+    caveat: "too short to tell on kind",
     summarize: (figures) => `${addUp(figures, "drills passed")}, with up to 30 % of growth allowed`,
     details: /, [^,]+ (\d+) → \1(?=,|$)/g,
     how: "One runner does four kinds of drill in turn. Memory, handles, threads, processes and files may grow by 30 %, to allow for garbage collection. Unchanged counts are left out here.",
