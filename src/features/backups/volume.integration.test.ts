@@ -31,6 +31,7 @@ let server: FakeApiServer;
 let dir = "";
 /** Bytes sent before the connection breaks; null for no break. */
 let breaksAfter: number | null = null;
+let onBreak: (() => void) | null = null;
 /** The API server's objects. */
 let claim: object | null = null;
 let pods: object[] = [];
@@ -45,7 +46,7 @@ beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), "fd-volume-"));
   mkdirSync(join(dir, "volume/daily"), { recursive: true });
   mkdirSync(join(dir, "here"));
-  [breaksAfter, pods, created] = [null, [], []];
+  [breaksAfter, onBreak, pods, created] = [null, null, [], []];
   claim = {
     metadata: { name: "etcd" },
     spec: { accessModes: ["ReadWriteOnce"] },
@@ -96,7 +97,10 @@ beforeEach(async () => {
           : output;
       breaksAfter = sent === output ? breaksAfter : null;
       socket.send(Buffer.concat([Buffer.of(1), sent]));
-      if (sent !== output) return socket.terminate();
+      if (sent !== output) {
+        onBreak?.();
+        return socket.terminate();
+      }
       const status =
         code === 0
           ? { status: "Success" }
@@ -185,12 +189,11 @@ test("the reader pod runs on the volume's node, is labelled, and meets the restr
 test("a snapshot that changes while it is read is refused", async () => {
   put("a.db", "first".repeat(2000), 1);
   breaksAfter = 5000;
-  const until = setInterval(() => breaksAfter === null && put("a.db", "other".repeat(2000), 1), 5);
+  onBreak = () => put("a.db", "other".repeat(2000), 1);
   await expect(fetchFrom("pvc://backups/etcd/a.db")).rejects.toMatchObject({
     code: "BACKUP_UNREACHABLE",
     message: expect.stringMatching(/changed/) as string,
   });
-  clearInterval(until);
 });
 
 test.each([
