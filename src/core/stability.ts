@@ -123,7 +123,7 @@ export const STABILITY: readonly Area[] = [
   {
     area: "Installing and CI",
     stable: [
-      { what: "the npm package", short: "the packed npm package", ranOn: "its tarball, which the tests on real clusters run" },
+      { what: "the npm package", short: "the npm package from a local registry", ranOn: "a local registry, its tarball and a git URL, with npm 10 and 12" },
       { what: "a fleet's image and chart", short: "the image and the chart on kind", ranOn: "kind, with a local registry, an S3-compatible server and Prometheus" },
     ],
     experimental: [

@@ -144,7 +144,9 @@ describe("the exercise plan", () => {
 
   test("includes every drill that init writes for production", async () => {
     memory = memoryTarget({ kubernetes: "kubeadm", environment: "production" });
-    expect((await cli("init", "--for", "cluster:shop")).out).toContain("left out: node-drain");
+    expect((await cli("init", "--for", "cluster:shop")).out).toContain(
+      "left out: workloads/node-drain",
+    );
     expect(await cli("plan", "exercises/shop.yaml", "--target", "cluster:shop")).toMatchObject({
       code: 0,
     });
