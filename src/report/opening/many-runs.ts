@@ -18,7 +18,7 @@ import { describeOutcome, MAX_OPENING_ROWS, type Opening, OUTCOME_TONE } from ".
 
 /** 80 columns, less the indent and the gaps. */
 const ROW_WIDTH = 72;
-const MIN_SUBJECT_WIDTH = 12;
+const MIN_SUBJECT_WIDTH = 19;
 
 export interface TabledRun {
   readonly name: string;
@@ -141,8 +141,8 @@ function listRows(
   const describe = ({ subject, what, figure, limit }: Finding): readonly Inline[] => {
     const [words, end] = figure === null ? [splitLead(what)[0], ""] : [subject, ` · ${figure}`];
     const left = room - displayWidth(end);
-    // A row with a long figure takes two lines anyway.
-    const cut = cutColumns(words, left < MIN_SUBJECT_WIDTH ? room : left);
+    // Beside a long figure or name, the subject is only legible on two lines.
+    const cut = cutColumns(words, left < MIN_SUBJECT_WIDTH ? room + Math.max(0, left) : left);
     return [rich(markup`${words}${end}`, cutColumns(cut + end, ROW_WIDTH)), limit ?? NO_VALUE];
   };
   const others = findings.filter(
