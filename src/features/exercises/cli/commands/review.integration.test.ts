@@ -154,6 +154,17 @@ test("a review leaves the run's files unchanged and verifies with its own key", 
   ]);
 });
 
+test.each([
+  ["the review is unsigned", [], ""],
+  ["the run is unsigned", ["--key", "review.pem"], "SHA256SUMS.sig"],
+])("keys are not called different when %s", async (_when, key, removed) => {
+  if (removed !== "") rmSync(join(dir, removed));
+  expect((await review(["--reviewer", "Bo", "--decision", "accepted", ...key])).code).toBe(0);
+  const { checks, notChecked } = verifyReview(dir, [knownKey("review", "review")]);
+  expect(checks.map(({ name }) => name)).not.toContain("review key");
+  expect(notChecked.map((text) => messageText(text)).join()).toContain("different keys");
+});
+
 test("a review is shown with each finding's age, as text or JSON", async () => {
   await writeFirstReview();
   const { out } = await review([]);

@@ -40,7 +40,12 @@ export function verifyReview(dir: string, keys: readonly KnownKey[]): CheckResul
   ];
   if (!keys.some(({ roles }) => roles.includes("review"))) notChecked.push(unknownSigner(read));
   else checks.push(checkRevisionSignatures(read, review, keys));
-  checks.push(checkDistinctKey(dir, review, keys));
+  const distinct = checkDistinctKey(dir, review, keys);
+  if (distinct === null)
+    notChecked.push(
+      say`whether the review and the run were signed with different keys (that takes both signatures and the reviewer's public key)`,
+    );
+  else checks.push(distinct);
   return { checks, notChecked };
 }
 
@@ -102,7 +107,8 @@ function checkRevisionSignatures(
   };
 }
 
-function checkDistinctKey(dir: string, review: Review, keys: readonly KnownKey[]): Check {
+/** Null if the keys can't be compared. */
+function checkDistinctKey(dir: string, review: Review, keys: readonly KnownKey[]): Check | null {
   const name = "review key";
   const revisions = [...review.history, review];
   for (const { keyId, sameKey, revision } of revisions) {
@@ -121,6 +127,8 @@ function checkDistinctKey(dir: string, review: Review, keys: readonly KnownKey[]
       ok: true,
       detail: say`revision ${same.join(", ")} of the review was signed with the same key as the run; this is allowed because the target is disposable`,
     };
+  const hasReviewKey = keys.some(({ keyId }) => keyId === review.keyId);
+  if (!hasReviewKey || !existsSync(join(dir, SUMS_SIGNATURE_FILE))) return null;
   return {
     name,
     ok: true,
