@@ -36,7 +36,7 @@ export function runFolder(io: Io, run: string, reportsDir: string): string {
   throw createError(
     "RUN_UNKNOWN",
     say`no run "${run}"`,
-    say`give the path of a run folder (one that contains events.jsonl); look in ${relative(io.cwd, reportsDir) || "."}`,
+    say`give the path of a run folder (one that contains events.jsonl); look in ${relative(io.cwd, isFolder(path) ? path : reportsDir) || "."}`,
   );
 }
 
