@@ -356,7 +356,10 @@ test("skipping a later drill in advance records the reason, answers no open ques
   expect((await cli("answer", "2", "go")).code).toBe(5);
   expect((await cli("answer", "2", "skip", "storage is away")).code).toBe(0);
   expect((await cli("answer", "1", "go")).code).toBe(0);
-  expect((await running.ended).code).toBe(0);
+  expect(await running.ended).toMatchObject({
+    code: 0,
+    out: expect.stringContaining("== Result: passed"),
+  });
   expect(statuses()).toEqual(["passed", "skipped"]);
   expect(read("report.md")).toMatch(
     /A holds → held[^]*B holds → still open[^]*C holds → not tested[^]*Skip drill 2: storage is away/,

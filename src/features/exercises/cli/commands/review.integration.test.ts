@@ -155,7 +155,7 @@ test("a review leaves the run's files unchanged and verifies with its own key", 
 });
 
 test.each([
-  ["the review is unsigned", [], ""],
+  ["the review is unsigned", ["--unsigned"], ""],
   ["the run is unsigned", ["--key", "review.pem"], "SHA256SUMS.sig"],
 ])("keys are not called different when %s", async (_when, key, removed) => {
   if (removed !== "") rmSync(join(dir, removed));

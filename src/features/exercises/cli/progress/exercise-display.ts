@@ -6,6 +6,7 @@ import type { Display } from "../../../../app/display.ts";
 import type { Io } from "../../../../app/io.ts";
 import { openProgress } from "../../../../cli/progress/open.ts";
 import { FiredrillError } from "../../../../core/errors.ts";
+import { STATUS_TEXT } from "../../../../core/records/drill-status.ts";
 import { oneLine } from "../../../../report/html/escape.ts";
 import { storedEnglish } from "../../../../text/layout.ts";
 import { type Language, messageJson, messageText, say, type Text } from "../../../../text/say.ts";
@@ -145,6 +146,8 @@ async function logScreen(
     event: (event) => {
       if (event.type === "run.started" || event.type === "runbook.asked") follow();
       progress.event(event);
+      if (event.type === "run.finished" && !options.json)
+        progress.line({ kind: "phase", text: say`Result: ${STATUS_TEXT[event.data.outcome]}` });
     },
     end: async () => {
       following[Symbol.dispose]();
