@@ -119,6 +119,10 @@ async function partRows(what: string | undefined): Promise<readonly Row[] | null
     : null;
 }
 
+function isForPerson(options: ParsedOptions, io: Io): boolean {
+  return io.isTTY && !options.on("json");
+}
+
 async function playbookSections(
   options: ParsedOptions,
   io: Io,
@@ -128,7 +132,7 @@ async function playbookSections(
   const choice = targetChoice(options);
   const wantsFit =
     Object.values(choice).some((value) => value !== undefined) ||
-    (io.isTTY && !options.on("json") && folder === undefined);
+    (isForPerson(options, io) && folder === undefined);
   const fit = wantsFit ? await checkFit(io, choice, registry) : null;
   const own = await realpath(resolve(io.cwd, "playbooks")).catch(ifMissing(null));
   // Scripts written for 0.3 may run whatever a plain `list` prints, so it must not gain shipped
@@ -144,7 +148,7 @@ async function playbookSections(
   const yours = rows === null ? [] : [{ heading: "Yours:", ...section(rows, io) }];
   if (options.on("all") || (options.on("json") && !options.on("questions"))) {
     const all = await shippedRows(registry, isCheckout ? "playbooks/" : SHIPPED_PREFIX, fit);
-    const shown = io.isTTY && !options.on("json") ? rowsForPeople(all) : rowsForScripts(all);
+    const shown = isForPerson(options, io) ? rowsForPeople(all) : rowsForScripts(all);
     return [...yours, { heading: "With Firedrill:", ...section(shown, io) }];
   }
   const questions = questionRows(

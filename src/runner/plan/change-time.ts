@@ -1,7 +1,7 @@
 import type { StepPlan } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
 import { findTeamChange } from "../../core/operations/commands.ts";
-import type { DrillStep, Playbook } from "../../core/playbook.ts";
+import type { MethodStep, Playbook } from "../../core/playbook.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 
@@ -16,11 +16,12 @@ function isChange({ breaks }: StepPlan): boolean {
 /** Refuses a limit that would cut a healthy change off halfway. */
 export function requireTimeForChange(
   { guards, baselineMs, after }: Playbook,
-  { name, deadlineMs, holdMs }: DrillStep,
+  step: MethodStep,
   plan: StepPlan,
   earlier: readonly StepPlan[],
 ): void {
-  if (!isChange(plan)) return;
+  if (step.kind !== "drill" || !isChange(plan)) return;
+  const { name, deadlineMs, holdMs } = step;
   const stepMs = holdMs + sumTimeouts(plan);
   const earlierMs = earlier.filter(isChange).reduce((sum, each) => sum + sumTimeouts(each), 0);
   const isRunShort = baselineMs + earlierMs + stepMs + after.soakMs >= guards.maxDurationMs;

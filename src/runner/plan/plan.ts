@@ -71,7 +71,7 @@ export async function makePlan(
       { seed, outputs, watched, isV1, site: siteContext(playbook, target, site) },
       signal,
     );
-    if (step.kind === "drill" && planned.stepOps !== undefined) {
+    if (planned.stepOps !== undefined) {
       requireTimeForChange(playbook, step, planned.stepOps, drills);
       drills.push({
         ...planned.stepOps,

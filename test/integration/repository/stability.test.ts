@@ -21,12 +21,14 @@ async function print(line: string, isTTY = false): Promise<string> {
 }
 
 test("its commands and flags exist", async () => {
-  const known = (await allHelp()).flatMap(({ name, options }) => [
-    name,
-    ...options.flatMap(({ flag }) => [`--${flag}`, `${name} --${flag}`]),
-  ]);
+  const known = new Set(
+    (await allHelp()).flatMap(({ name, options }) => [
+      name,
+      ...options.flatMap(({ flag }) => [`--${flag}`, `${name} --${flag}`]),
+    ]),
+  );
   const named = EXPERIMENTAL.flatMap(({ help = [], exceptHelp = [] }) => [...help, ...exceptHelp]);
-  expect(named.filter((name) => !known.includes(name))).toEqual([]);
+  expect(named.filter((name) => !known.has(name))).toEqual([]);
 });
 
 test("its drills and probes exist", () => {
