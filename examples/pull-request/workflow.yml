@@ -26,3 +26,4 @@ jobs:
           playbooks: suites/application
           deploy: ./chart
           load-image: shop:dev
+          set: paths=web=/
