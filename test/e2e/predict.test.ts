@@ -227,7 +227,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
       expect(ids).toContain("loss-stays-short/lose-zone/shop/deployment/spread");
       expect(ids).toContain("loss-outage/lose-node/shop/deployment/volcano");
       expect(found.report.findings.find(({ id }) => id.endsWith("/volcano"))?.fix).toContain(
-        "run a drill",
+        "Run a drill",
       );
       expect(ids.join()).not.toMatch(/healthy/);
       expect(JSON.stringify(found.report.notChecked)).toMatch(
@@ -253,7 +253,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
     const print = async (...more: object[]) => {
       const file = cli.file("unknown.json", JSON.stringify(toList(NODES, unknown, more)));
       const { code, stdout } = await cli.run(["check", "--from", file, "--lose", "a1"]);
-      return [code, stdout.split("\n")[1]];
+      return [code, stdout.split("\n")[0]];
     };
     const headline = "? No findings; no answer for 1 workload";
     expect(await print()).toEqual([3, headline]);
