@@ -2,13 +2,12 @@
 
 import type { ExerciseBrief } from "../../../core/exercise-brief.ts";
 import type { Verdict } from "../../../core/outcome.ts";
-import { storedName } from "../../../core/playbook-names.ts";
 import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
 import { SEVERITIES } from "../../../core/records/proposal.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
 import { bareVerdict, formatInstant, thresholdValue } from "../../../report/format.ts";
 import { ENVIRONMENT_TEXT } from "../../../report/terms.ts";
-import { concat, joinWith } from "../../../text/layout.ts";
+import { joinWith } from "../../../text/layout.ts";
 import { joinNames, joinTexts, listNames } from "../../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
@@ -16,6 +15,7 @@ import { diffRunbooks, type RunbookDiff } from "../../runbooks/measure/compare.t
 import type { DrillRecord, FoldedExercise } from "../core/records/exercise-record.ts";
 import type { Review, ReviewFinding } from "../core/records/review.ts";
 import type { Runs } from "../measure/fold.ts";
+import { assumptionRemarks, describeAssumption } from "./assumptions.ts";
 import { limitRemarks } from "./audit.ts";
 
 export interface ShownExercise {
@@ -52,7 +52,7 @@ export interface Figure {
 }
 
 /** The three numbers that a manager asks for. */
-export function keyFigures({ drills, previous }: FoldedExercise): readonly Figure[] {
+export function keyFigures({ brief, drills, previous }: FoldedExercise): readonly Figure[] {
   const all = drills.flatMap(({ objectives }) => objectives);
   const count = (wanted: Verdict): number => all.filter(({ verdict }) => verdict === wanted).length;
   const passed = previous?.drills.filter(({ status }) => status === "passed").length ?? 0;
@@ -69,6 +69,7 @@ export function keyFigures({ drills, previous }: FoldedExercise): readonly Figur
       : [
           say`${counted(otherwise.length, "drill")} failed for a reason other than a missed objective`,
         ]),
+    ...assumptionRemarks(brief, drills),
     ...limitRemarks(drills),
   ];
   const objectivesFigure: Figure = {
@@ -261,33 +262,6 @@ export function briefFacts(
     ),
   ] as const;
   return facts.filter(([, value]) => value !== "");
-}
-
-function describeAssumption(
-  stated: ExerciseBrief["assumptions"][number],
-  drills: FoldedExercise["drills"] | undefined,
-): Text {
-  if (typeof stated === "string")
-    return drills === undefined
-      ? stated
-      : concat`${stated} → ${say`not tested: the suite lists no drill under "testedBy" for this assumption`}`;
-  const { assumption, testedBy } = stated;
-  if (drills === undefined) return say`${assumption} (${listNames(testedBy)})`;
-  const own = drills.filter(({ playbook }) => testedBy.map(storedName).includes(playbook));
-  const missing = testedBy.filter(
-    (name) => !own.some(({ playbook }) => playbook === storedName(name)),
-  );
-  const results = joinTexts(
-    [
-      ...own.map(({ drill, status }) => say`Drill ${drill}: ${STATUS_TEXT[status]}`),
-      ...missing.map((name) => say`${name} is not in this exercise`),
-    ],
-    ";",
-  );
-  const held = missing.length === 0 && own.every(({ status }) => status === "passed");
-  const heldOrOpen = held ? say`held{@assumption}` : say`still open{@assumption}`;
-  const answer = own.some(({ status }) => status === "failed") ? say`not confirmed` : heldOrOpen;
-  return concat`${assumption} → ${say`${answer} (${results})`}`;
 }
 
 export const ENTRY_TEXT = { event: null, note: say`Note`, decision: say`Decision` };

@@ -361,6 +361,7 @@ test("skipping a later drill in advance records the reason, answers no open ques
     out: expect.stringContaining("== Result: passed"),
   });
   expect(statuses()).toEqual(["passed", "skipped"]);
+  expect(read("report.md")).toMatch(/Promises kept: .*2 assumptions still open/);
   expect(read("report.md")).toMatch(
     /A holds → held[^]*B holds → still open[^]*C holds → not tested[^]*Skip drill 2: storage is away/,
   );
