@@ -70,7 +70,8 @@ function listCauses({ records }: Suite): readonly (LikelyCause & { workload: str
 /** A Kustomize folder that applies the printed patches, as they are, to the rendered chart. */
 function patchChart(cli: Cli, values: string, causes: readonly LikelyCause[]): string {
   mkdirSync(join(cli.dir, "fixed"), { recursive: true });
-  cli.file("fixed/shop.yaml", execFileSync("helm", ["template", CHART, "--values", values]));
+  const rendered = execFileSync("helm", ["template", CHART, "--skip-tests", "--values", values]);
+  cli.file("fixed/shop.yaml", rendered);
   const patches = mergePatches(causes.map(({ patch }) => patch)).map((patch) => ({ patch }));
   const text = JSON.stringify({ namespace: "default", resources: ["shop.yaml"], patches });
   return cli.file("fixed/kustomization.yaml", text);
