@@ -125,7 +125,10 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
       "--for=jsonpath={.status.phase}=Bound",
       "--timeout=120s",
     );
-    expect(await reader.runBlock("docs/guides/backups.md", "pvc://")).toContain("backup.db");
+    await reader.runBlock("docs/guides/backups.md", "pvc://");
+    expect(cli.record().steps[0]?.effect?.backup?.source).toBe(
+      "pvc://backups/etcd/daily/backup.db",
+    );
     await expect
       .poll(() => admin("-n", "backups", "get", "pods", "-o", "name"), PATIENTLY)
       .toBe("");
