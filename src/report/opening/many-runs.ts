@@ -97,7 +97,7 @@ export function openRuns(
           .filter(({ kind, isAlwaysShown }) => kind === "caveat" && !isAlwaysShown)
           .map(({ name, what }) => say`${name}: ${what}`)
       : runs
-          .filter(({ name, status }) => name !== lead?.name && status !== "passed")
+          .filter(({ name, status }) => name !== problem?.name && status !== "passed")
           .flatMap(describeProblem),
     fixedNotes: distinctTexts(
       runs.flatMap(({ name, record }) =>
@@ -113,7 +113,8 @@ export function openRuns(
   };
 }
 
-function describeProblem({ name, record }: TabledRun): readonly Text[] {
+function describeProblem({ name, status, record, why }: TabledRun): readonly Text[] {
+  if (record === null && why !== undefined && hasOutcome(status)) return [say`${name}: ${why}`];
   const lead = findLead(record?.findings ?? []);
   return lead === undefined
     ? []
