@@ -30,6 +30,11 @@ export function checkTarget(
     (one, other) => (one === "" ? other : say`${one} and ${other}`),
     "",
   );
+  // Such a target is no cluster, and the database behind it may well matter.
+  const allowed =
+    target.type === "standalone" && environment === "disposable"
+      ? say`the playbook may run without a staging or production target`
+      : say`the playbook may run on ${environment} clusters`;
   return [
     {
       guard: "environment",
@@ -39,7 +44,7 @@ export function checkTarget(
         explainRules(
           target,
           named
-            ? say`the playbook may run on ${environment} clusters`
+            ? allowed
             : say`${where} is a ${environment} cluster, and the playbook is for ${environments} clusters; to allow the playbook here, add ${environment} to spec.environments`,
         ),
       ),
