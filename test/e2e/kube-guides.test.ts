@@ -96,7 +96,9 @@ describe("the guides", needs(missing), () => {
       env: { FIREDRILL_HOME: lab.cli.home },
       values: { "kind:lab": "local:lab" },
     });
-    expect(drill).toMatch(/predicted, not tested[^]*front\/deployment\/web: confirmed/);
+    expect(drill).toContain("predicted, not tested");
+    const report = readFileSync(join(desk.cli.newestRun(), "report.md"), "utf8");
+    expect(report).toMatch(/front\/deployment\/web.*confirmed/);
 
     await desk.shell("kubectl label nodes --all --overwrite topology.kubernetes.io/zone=a");
     await desk.runBlock("docs/guides/readiness.md", "rbac --predict");

@@ -181,7 +181,9 @@ describe("control plane failures", needs(missing), () => {
     expect(recovered.stdout).toMatch(/STILL BROKEN: scheduler-1 is down/);
     const command = "firedrill recover --target local:lab --sweep";
     expect(recovered.stdout).toContain(command);
-    expect((await lab.cli.run(["status"])).stdout).toContain(command);
+    // While a run is open, status offers only `recover`, which must lead to the sweep again.
+    expect((await lab.cli.run(["status"])).stdout).toMatch(/: firedrill recover$/m);
+    expect((await lab.cli.run(["recover"])).stdout).toContain(command);
     const swept = await lab.cli.run(["recover", "--target", "local:lab", "--sweep"]);
     expect(swept.code, swept.stdout + swept.stderr).toBe(0);
     expect((await lab.cli.run(["status"])).code).toBe(0);

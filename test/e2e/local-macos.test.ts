@@ -94,7 +94,7 @@ describe("local etcd on macOS", needs(isMac ? null : whyNoSimulation()), () => {
       playbook("crash", "drill: etcd-member-crash, hold: 1s"),
     ].map((text, index) => cli.file(`${index}.yaml`, text));
     const output = await exits(5, "run", ...files);
-    expect(output).toMatch(/did not start: a local Kubernetes .* needs Linux.* use --target kind/);
+    expect(output).toMatch(/did not start: a local Kubernetes .* needs Linux.* Use --target kind/);
     expect(output).toContain("requires root on Linux");
     expect(cli.record().outcome).toBe("passed");
   });
