@@ -198,6 +198,8 @@ function repairGlobalClone() {
     npm_config_global: global,
     npm_config_global_prefix: prefix,
     npm_execpath: npm,
+    // npm 11 passes this flag down, and then refuses it for an install inside a project.
+    npm_config_allow_scripts: _allowScripts,
     ...env
   } = process.env;
   if (
