@@ -28,6 +28,10 @@ const syncs = (): readonly number[] =>
   )
     .split("\n")
     .map(Number);
+const etcdStartTime = (node: string): number =>
+  Number(
+    on(node, "curl -s 127.0.0.1:2381/metrics | awk '/^process_start_time_seconds/ { print $2 }'"),
+  );
 
 describe("disks on kind", needs(whyNot), () => {
   let cli: Cli;
@@ -125,11 +129,14 @@ describe("disks on kind", needs(whyNot), () => {
   });
 
   test("a restarted container ends the fault, and the run is inconclusive", async () => {
+    // The kubelet is slow to restart the member that crashed on its full disk. A worker that uses
+    // the API server beside it would lose its heartbeat, which rightly fails a run.
+    const [member = ""] = NODES.toSorted((a, b) => etcdStartTime(a) - etcdStartTime(b));
     const run = start(
-      `    - { name: slow, drill: disk-slow, with: { member: ${FIRST} }, hold: 8s }\n`,
+      `    - { name: slow, drill: disk-slow, with: { member: ${member} }, hold: 8s }\n`,
     );
     await expect.poll(run.output, PATIENTLY).toContain("holding for");
-    on(FIRST, "kill -9 $(ls /run/firedrill-disks/*)");
+    on(member, "kill -9 $(ls /run/firedrill-disks/*)");
     expect([(await run.ended).code, run.output()]).toEqual([
       3,
       expect.stringContaining("ended during the fault"),
