@@ -82,7 +82,7 @@ test("the promises figure flags example limits, and a drill that failed despite 
   }));
   const [promises] = keyFigures(foldWith({ outcome: "failed", run: { ...run.run, objectives } }));
   expect(messageText(promises?.about ?? "")).toMatch(
-    /^1 drill failed for a reason other than a missed objective · limits left at Firedrill's defaults/,
+    /^1 drill failed for a reason other than a missed objective · 1 assumption still open · limits left at Firedrill's defaults/,
   );
 });
 
