@@ -30,7 +30,7 @@ export function checkTarget(
     (one, other) => (one === "" ? other : say`${one} and ${other}`),
     "",
   );
-  // Such a target is no cluster, and the database behind it may well matter.
+  // A standalone target is not a cluster, and its database may hold real data.
   const allowed =
     target.type === "standalone" && environment === "disposable"
       ? say`the playbook may run without a staging or production target`

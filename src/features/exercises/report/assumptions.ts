@@ -1,4 +1,4 @@
-// What an exercise's drills showed about the assumptions that its suite states.
+// Results of the assumptions that an exercise's suite states.
 
 import type { ExerciseBrief } from "../../../core/exercise-brief.ts";
 import { storedName } from "../../../core/playbook-names.ts";
