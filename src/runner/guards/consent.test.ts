@@ -28,6 +28,21 @@ test.each([
   },
 );
 
+test.each([
+  ["disposable", "disposable", "allows: the playbook may run without a staging"],
+  ["production", "production", "allows: the playbook may run on production targets"],
+  ["production", "staging", "refuses: standalone:db is a production target"],
+] as const)(
+  "a %s database is not called a cluster by a playbook for %s",
+  (environment, allowed, ruling) => {
+    const target = { type: "standalone", name: "db", environment, identity: null };
+    const findings = checkTarget({ name: "p", environments: [allowed] }, target);
+    expect(rulings(findings)).toEqual(saying(`environment ${ruling}`));
+    for (const { detail } of [...findings, checkConsent(target, null)])
+      expect(detail).not.toContain("cluster");
+  },
+);
+
 test("a saved plan must match", () => {
   const findings = [null, "a", "b"].flatMap((saved) => checkApproved(saved, "a"));
   expect(rulings(findings)).toEqual(

@@ -26,29 +26,9 @@ export function checkTarget(
   const { environment, identity } = target;
   const named = playbook.environments.includes(environment);
   const where = `${target.type}:${target.name}`;
-  const environments = playbook.environments.reduce<Text>(
-    (one, other) => (one === "" ? other : say`${one} and ${other}`),
-    "",
-  );
-  // A standalone target is not a cluster, and its database may hold real data.
-  const allowed =
-    target.type === "standalone" && environment === "disposable"
-      ? say`the playbook may run without a staging or production target`
-      : say`the playbook may run on ${environment} clusters`;
+  const verdict = named ? describeAllowed(target) : describeRefused(target, playbook.environments);
   return [
-    {
-      guard: "environment",
-      ok: named,
-      ...recordField(
-        "detail",
-        explainRules(
-          target,
-          named
-            ? allowed
-            : say`${where} is a ${environment} cluster, and the playbook is for ${environments} clusters; to allow the playbook here, add ${environment} to spec.environments`,
-        ),
-      ),
-    },
+    { guard: "environment", ok: named, ...recordField("detail", explainRules(target, verdict)) },
     // Also checked on disposable clusters, since a profile describes only the cluster it was made
     // for.
     ...(identity === null ? [] : [{ guard: "identity", ...identity }]),
@@ -65,6 +45,28 @@ export function checkTarget(
         ]
       : []),
   ];
+}
+
+function describeAllowed({ type, environment }: Pick<Target, "type" | "environment">): Message {
+  if (type !== "standalone") return say`the playbook may run on ${environment} clusters`;
+  // A database without a profile counts as disposable, but it may hold real data.
+  return environment === "disposable"
+    ? say`the playbook may run without a staging or production target`
+    : say`the playbook may run on ${environment} targets`;
+}
+
+function describeRefused(
+  { type, name, environment }: Pick<Target, "type" | "name" | "environment">,
+  allowed: Playbook["environments"],
+): Message {
+  const where = `${type}:${name}`;
+  const environments = allowed.reduce<Text>(
+    (one, other) => (one === "" ? other : say`${one} and ${other}`),
+    "",
+  );
+  return type === "standalone"
+    ? say`${where} is a ${environment} target, and the playbook is for ${environments} targets; to allow the playbook here, add ${environment} to spec.environments`
+    : say`${where} is a ${environment} cluster, and the playbook is for ${environments} clusters; to allow the playbook here, add ${environment} to spec.environments`;
 }
 
 /** A verdict that contradicts the target's own profile starts with the reason. */
@@ -96,7 +98,12 @@ export function checkConsent(
         : say`no target was named, so no plan or approval is required; to protect an important database, run: firedrill target add --standalone NAME`,
     );
   if (target.environment === "disposable")
-    return finding(true, say`${where} is a disposable cluster`);
+    return finding(
+      true,
+      target.type === "standalone"
+        ? say`${where} is a disposable target`
+        : say`${where} is a disposable cluster`,
+    );
   if (isRehearsalCommand)
     return target.environment === "staging"
       ? finding(
