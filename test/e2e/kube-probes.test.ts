@@ -230,8 +230,8 @@ test(
       limit.signal,
     );
     await sleep(1500, limit.signal);
-    const pausedMs = monoMs();
     await perform(target, limit.signal, { op: "component.pause", component: "apiserver-3" });
+    const pausedMs = monoMs();
     await sleep(6000, limit.signal);
     await perform(target, limit.signal, { op: "component.resume", component: "apiserver-3" });
     // The server first works off the handshakes that queued up, which takes as long as its share of
