@@ -78,11 +78,13 @@ export const CLAIMS: readonly Claim[] = [
       "Two sites": "crash-sites",
     },
     summarize: (figures) => `${addUp(figures, "restored")}, in samples on single clusters`,
+    caveat: "missed on a starved machine",
     how:
       "At an exact line of its journal, or inside `recover`, the runner gets SIGKILL, SIGTERM or Ctrl-C twice, or loses its disk space, its reports folder or its connection. " +
       "After `recover` or the auto-undo timer, etcdctl, kubectl, `/proc` and the machines' consoles must show the cluster as it was. Then another drill has to pass.",
     limits:
       "These are seeded samples; two sites ran only with SIGKILL. kind and SSH have half of the drills; the test suites kill the others during their hold. " +
+      "Beside other work, 9 of 26 cells on local etcd failed the check that reads take under 700 ms; the same cells pass on an idle machine. " +
       "Losing the runner's machine is not tested here, and [some faults then stay](../guides/real-clusters.md#what-undoes-each-fault). Database drills and backup rehearsals are not covered.",
   },
   {
