@@ -14,7 +14,7 @@ import { CHINESE } from "../../src/text/languages.ts";
 import { ENGLISH, type Language } from "../../src/text/say.ts";
 import { SHIPPED_PREFIX } from "../../src/util/files/package-files.ts";
 import { printedRun } from "../support/printed-run.ts";
-import { crashRun, NOT_SAMPLED, SENTINEL_OK } from "../support/synthetic-run.ts";
+import { crashRun, NOT_SAMPLED, RPO_0, SENTINEL_OK } from "../support/synthetic-run.ts";
 import { addPolicyEngine, setFailurePolicy } from "./model/admission.ts";
 import { addCart, forbidDisruptions } from "./model/objects.ts";
 import { applyFake } from "./model/operations.ts";
@@ -164,6 +164,10 @@ const VERDICTS: Readonly<Record<string, Attempt>> = {
 
 const SYNTHETIC: Readonly<Record<string, Parameters<typeof crashRun>[0]>> = {
   "lost data": { data: { ...SENTINEL_OK, lost: 3, lostMs: 200, lostExamples: [61] } },
+  "revision went back": {
+    started: { objectives: [{ ...RPO_0, promise: { kind: "rpo-time", limitMs: 600_000 } }] },
+    data: { ...SENTINEL_OK, lost: 3, lostMs: 200, lostExamples: [61], wentBackwards: true },
+  },
   "busy runner": { behave: (dueMs) => (dueMs > 9000 && dueMs < 17_000 ? NOT_SAMPLED : 3) },
   "killed runner": { undoVerified: null, seal: false },
 };

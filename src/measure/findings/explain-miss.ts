@@ -37,6 +37,8 @@ export function explainMiss(
 }
 
 function adviseOnLoss({ spec }: ObjectiveResult<Text>, { ledgers, data }: Collected): Text {
+  if (data?.wentBackwards === true)
+    return say`Restart every API server and controller. If a snapshot was restored, add --bump-revision and --mark-compacted to that procedure.`;
   if (ledgers.some(({ lost, replication }) => lost > 0 && replication === "asynchronous"))
     return say`Make a replica synchronous, or agree on a limit that allows this loss.`;
   if (spec.promise.kind === "rpo-writes" && (data?.lost ?? 0) > 0)

@@ -7,7 +7,7 @@ import { splitAdvice } from "../../text/sentences.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import type { Collected } from "../fold/collect.ts";
-import { limitStrain } from "../fold/limit-usage.ts";
+import { limitStrain, limitUsage } from "../fold/limit-usage.ts";
 import { isLoss, isOutage, isService } from "../fold/verdict.ts";
 import { isWidened } from "../fold/words.ts";
 import { boundWindows, objectiveWindow } from "../objectives.ts";
@@ -37,12 +37,13 @@ export function limitDrafts(
   return named.map(({ result, name }): Draft => {
     const { spec, verdict, because, remedy, measuredValue } = result;
     const isUnique = namesakes.get(messageText(name))?.length === 1;
+    const figure = describeFigure(result, collected, evidence);
     return {
       kind: isLoss(result) && (measuredValue ?? 0) > 0 ? "loss" : "limit",
       event: `objective ${spec.id}`,
       subject: isUnique ? name : say`${name} (${spec.id})`,
       what: because,
-      figure: describeFigure(result, collected, evidence),
+      figure: isMissedByDamage(result) ? say`${figure}, data damaged` : figure,
       limit: limitText(spec.promise),
       verdict,
       weight: weigh(result),
@@ -60,6 +61,11 @@ function weigh(result: Result): number {
   if (isService(result))
     return (isOutage(result) ? WEIGHT.outage : WEIGHT.service) + nearness + used;
   return (isLoss(result) ? WEIGHT.loss : WEIGHT.other) + used;
+}
+
+/** Damaged data misses a loss limit even if the loss is within it. */
+function isMissedByDamage(result: Result): boolean {
+  return result.verdict === "missed" && isLoss(result) && limitUsage(result) <= 1;
 }
 
 function describeFigure(result: Result, collected: Collected, evidence: Evidence): Text {
