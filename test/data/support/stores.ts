@@ -60,8 +60,10 @@ export function startStore(kind: Kind, storage: "file" | "memory"): void {
     readinessProbe: { tcpSocket: { port }, periodSeconds: 1 },
     volumeMounts: [{ name: "data", mountPath: "/data" }],
   };
-  // A host-path volume doesn't tie its pod to its node.
-  const [nodeName] = nodesWith("!node-role.kubernetes.io/control-plane");
+  // A host-path volume doesn't tie its pod to its node. `nodeName` would bypass the scheduler, and
+  // leave a claim that waits for its first consumer unbound.
+  const [worker] = nodesWith("!node-role.kubernetes.io/control-plane");
+  const nodeSelector = { "kubernetes.io/hostname": worker };
   const claim = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "100Mi" } } };
   applyIn(
     NAMESPACE,
@@ -85,7 +87,7 @@ export function startStore(kind: Kind, storage: "file" | "memory"): void {
         selector: { matchLabels: labels },
         template: {
           metadata: { labels },
-          spec: { nodeName, terminationGracePeriodSeconds: 1, containers: [container] },
+          spec: { nodeSelector, terminationGracePeriodSeconds: 1, containers: [container] },
         },
         volumeClaimTemplates: [{ metadata: { name: "data" }, spec: claim }],
       },
