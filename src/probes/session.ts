@@ -7,8 +7,7 @@ import { SAMPLE, type SampleCode } from "../core/probe.ts";
 import { isEtcdProbe } from "../core/probe-traits.ts";
 import type { ProbeRow, Sample, SentinelWrite } from "../core/records/event.ts";
 import { counted, say, type Text } from "../text/say.ts";
-import { bestEffort } from "../util/attempt.ts";
-import { deadline, every, monoMs, sleep } from "../util/clock.ts";
+import { deadline, every, monoMs } from "../util/clock.ts";
 import { createFence } from "./fence.ts";
 import { probes } from "./index.ts";
 import { runLoop } from "./loop.ts";
@@ -72,7 +71,6 @@ export async function runSession(
   await Promise.all(
     draft.filter(({ row }) => !opened.feeds.has(row)).map(({ row }) => takeSample(row, -1)),
   );
-  if (!stop.aborted) await bestEffort(sleep(LEAD_MS, stop));
   const rows = planRows(
     setup.probes,
     probes,

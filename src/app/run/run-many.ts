@@ -35,6 +35,7 @@ import {
 } from "../target/use-target.ts";
 import { judgeApproval } from "./approval.ts";
 import { openSuite } from "./open-suites.ts";
+import { createRunnerPreload } from "./preload-runner.ts";
 import { noteRefused } from "./refused.ts";
 import { type ReportOptions, type RunReports, reportRun } from "./reports.ts";
 import { requireReportsFolder } from "./resolve-reports-dir.ts";
@@ -218,8 +219,9 @@ async function runOnTarget(
     });
   if (playbooks.length === 1) playbooks.forEach(title);
   let keep = options.keep === true;
-  using _probes = preloadProbes();
-  const used = await openForRun(io, { playbooks, spec, deploy }, options, print).catch(
+  using preload = createRunnerPreload();
+  const opening = { ...options, target: { ...options.target, onWaiting: preload.start } };
+  const used = await openForRun(io, { playbooks, spec, deploy }, opening, print).catch(
     async (error: unknown) => {
       if (error instanceof FiredrillError && error.code === "GUARD_REFUSED")
         await noteRefused(io, playbooks, options, error);

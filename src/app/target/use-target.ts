@@ -26,6 +26,8 @@ export interface TargetRequest {
   readonly context?: string;
   /** Called as soon as the target's name is known. */
   readonly onNamed?: (target: TargetName) => void;
+  /** Called, perhaps twice, when what remains of opening the target is mostly waiting. */
+  readonly onWaiting?: () => void;
 }
 
 /** A target as the user names it. */
@@ -130,6 +132,7 @@ export async function useTarget(
     using budget = deadline(say`deleting the disposable cluster`, DESTROY_BUDGET_MS);
     await destroyTarget(io, { ...name, force: false }, budget.signal);
   };
+  request.onWaiting?.();
   const target = await openTarget(io, { ...request, ...name, onPrompt }, signal).catch(
     async (error: unknown) => {
       if (isTemporary) await bestEffort(destroy());
@@ -148,7 +151,7 @@ export async function useTarget(
 
 async function createTarget(
   io: Io,
-  { type, onNamed }: TargetRequest,
+  { type, onNamed, onWaiting }: TargetRequest,
   spec: TargetSpec | null,
   onProgress: (what: Text) => void,
   signal: AbortSignal,
@@ -161,7 +164,7 @@ async function createTarget(
       say`for example: --target ${type ?? ""}:prod (see: firedrill target list), or --target ${type ?? ""} --context prod`,
     );
   const onCreating = (name: string): void => onNamed?.({ type: spec.type, name });
-  const host = { ...createTargetHost(io, onProgress), onCreating };
+  const host = { ...createTargetHost(io, onProgress), onCreating, onWaiting };
   const { name, stays } = await maker.forRun(host, spec, signal);
   onNamed?.({ type: spec.type, name });
   return { name: { type: spec.type, name }, isTemporary: !stays };

@@ -16,6 +16,8 @@ export interface TargetName {
 export interface TargetHost {
   /** Gets the name of a run's target that takes long to create, so that `down` can end that. */
   readonly onCreating?: (name: string) => void;
+  /** Called once the target's processes have started, so that other work no longer delays them. */
+  readonly onWaiting?: (() => void) | undefined;
   /** Firedrill's state directory. */
   readonly home: string;
   readonly cwd: string;

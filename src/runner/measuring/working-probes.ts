@@ -39,7 +39,7 @@ export async function requireWorkingProbes(
     sampledMs() - startedMs < Math.max(PATIENCE_MS, MIN_SAMPLES * everyMs + deadlineMs);
   let down = playbook.probes.filter(isDown);
   while (down.some(hasTime)) {
-    await sleep(50, signal);
+    await sleep(10, signal);
     down = down.filter(isDown);
   }
   const broken = playbook.probes.filter(

@@ -35,10 +35,11 @@ export async function probeTools(
   if (etcdctl === null) return { why: `has ${etcd} but no etcdctl` };
   try {
     const utlFile = await findProgram(nearFirst, "etcdutl");
-    const [version, ctlVersion, utlVersion] = await Promise.all([
+    const [version, ctlVersion, utlVersion, canUtlBump] = await Promise.all([
       readToolVersion(etcd, ["--version"], /^etcd Version: (\S+)/m, signal),
       readToolVersion(etcdctl, ["version"], /^etcdctl version: (\S+)/m, signal),
       utlFile && readToolVersion(utlFile, ["version"], /^etcdutl version: (\S+)/m, signal),
+      utlFile !== null && canBump(utlFile, signal),
     ]);
     if (minorVersion(version) !== minorVersion(ctlVersion))
       return { why: `has etcd ${version} but etcdctl ${ctlVersion}` };
@@ -48,7 +49,7 @@ export async function probeTools(
         : [say`${"etcdctl"} ${ctlVersion} and ${"etcd"} ${version} are from different releases`];
     const utl = checkUtility(utlFile, utlVersion, version);
     if (utl.limit !== null) limits.push(utl.limit);
-    const bumpRevision = await canBump(utl.file ?? etcdctl, signal);
+    const bumpRevision = utl.file === null ? await canBump(etcdctl, signal) : canUtlBump;
     return {
       version,
       etcd,

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { createError, errorLine, errorText, FiredrillError } from "../../core/errors.ts";
-import { counted, say, type Text } from "../../text/say.ts";
+import { counted, say } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -145,7 +145,7 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
         kubePkiPaths(paths.pkiDir),
       );
     try {
-      await start(target, paths, certify, options.onProgress, signal);
+      await start(target, paths, certify, options, signal);
       options.onProgress(say`target "${name}" is up after ${formatDuration(monoMs() - beganMs)}`);
       return;
     } catch (error) {
@@ -159,12 +159,14 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
   }
 }
 
+type Listeners = Pick<CreateOptions, "onProgress" | "onWaiting">;
+
 /** Starts the supervisor, then all members at once since they need each other, then Kubernetes. */
 async function start(
   target: TargetFile,
   paths: TargetPaths,
   certify: () => Promise<Pki>,
-  onProgress: (what: Text) => void,
+  listeners: Listeners,
   outer: AbortSignal,
 ): Promise<void> {
   // Certificates are issued while the supervisor loads. A failure waits for both, so that the
@@ -174,7 +176,8 @@ async function start(
   const control = connectControl(target.socket);
   const failing = new AbortController();
   const signal = AbortSignal.any([outer, failing.signal]);
-  const etcd = startEtcd(target, paths, control, onProgress, signal);
+  const etcd = startEtcd(target, paths, control, listeners, signal);
+  const { onProgress } = listeners;
   const { kubernetes } = target;
   const kube = async (): Promise<void> => {
     if (kubernetes === null) return;
@@ -197,7 +200,7 @@ async function startEtcd(
   target: TargetFile,
   paths: TargetPaths,
   control: Control,
-  onProgress: (what: Text) => void,
+  { onProgress, onWaiting }: Listeners,
   signal: AbortSignal,
 ): Promise<void> {
   const starting = Promise.allSettled(
@@ -212,6 +215,7 @@ async function startEtcd(
   onProgress(
     say`etcd ${target.tools.version} runs with ${counted(target.members.length, "member")}; waiting for a leader`,
   );
+  onWaiting?.();
   await untilHealthy(target, paths, signal);
   onProgress(say`etcd has a leader`);
 }

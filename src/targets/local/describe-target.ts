@@ -119,4 +119,6 @@ export interface CreateOptions {
   /** Default: 10 minutes. */
   readonly graceMs?: number;
   readonly onProgress: (what: Text) => void;
+  /** Called while the members elect their first leader. */
+  readonly onWaiting?: (() => void) | undefined;
 }

@@ -84,6 +84,7 @@ async function forRun(
       throwAway: true,
       owner,
       onProgress: host.onProgress,
+      onWaiting: host.onWaiting,
     },
     signal,
   );
