@@ -22,7 +22,11 @@ retry() {
 etcdctl() { command etcdctl --command-timeout=300ms "$@"; }
 
 trap 'cat pid? | xargs kill -KILL; rm -rf m? pid?' EXIT
-for n in 1 2 3; do start $n; done
+# New members that start together can wait seconds for each other, which would flatter Firedrill.
+for n in 1 2 3; do
+	start $n
+	retry test -d "m$n/member/wal"
+done
 retry etcdctl endpoint health
 leader=$(etcdctl endpoint status -w fields | awk '/"MemberID"/ { id = $3 } /"Leader"/ { leads = ($3 == id) } /"Endpoint"/ && leads { print substr($3, length($3) - 1, 1) }')
 kill -KILL "$(<"pid$leader")"
