@@ -12,6 +12,7 @@ import { runDocument } from "../../src/report/run/document.ts";
 import { suiteDocument, toSuite } from "../../src/report/run/suite.ts";
 import { CHINESE } from "../../src/text/languages.ts";
 import { ENGLISH, type Language } from "../../src/text/say.ts";
+import { monoMs } from "../../src/util/clock.ts";
 import { SHIPPED_PREFIX } from "../../src/util/files/package-files.ts";
 import { printedRun } from "../support/printed-run.ts";
 import { crashRun, NOT_SAMPLED, RPO_0, SENTINEL_OK } from "../support/synthetic-run.ts";
@@ -20,7 +21,7 @@ import { addCart, forbidDisruptions } from "./model/objects.ts";
 import { applyFake } from "./model/operations.ts";
 import type { World } from "./model/world.ts";
 import type { Stage } from "./simulate.ts";
-import { type Scenario, simulate } from "./simulate.ts";
+import { modelAdapters, type Scenario, simulate } from "./simulate.ts";
 
 export type Attempt = readonly [name: string, scenario?: Scenario];
 
@@ -150,6 +151,18 @@ const VERDICTS: Readonly<Record<string, Attempt>> = {
     },
   ],
   "still broken": ["etcd/leader-crash", failing("member.start", "the disk of cp-1 is full")],
+  "still broken, overloaded": [
+    "etcd/leader-crash",
+    {
+      before: (stage) => {
+        void failing("member.start", "starting cp-1 timed out").before?.(stage);
+        return {
+          target: { ...stage.target, type: "kind" },
+          adapters: { ...modelAdapters(stage.world), readCpuWaitMs: () => 0.9 * monoMs() },
+        };
+      },
+    },
+  ],
   "one replica": ["application/worker-loss", { traits: SLOW_PODS, prepare: withCart }],
   "twenty workloads": [
     "application/pod-crash",

@@ -1,15 +1,18 @@
 // Findings about how a run ended: broken, stopped, refused or voided.
 
 import { shippedName } from "../../core/playbook-names.ts";
+import { HIGH_PRESSURE } from "../../core/records/pressure.ts";
 import { reword, sentence, storedEnglish } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { splitAdvice, splitCure } from "../../text/sentences.ts";
+import { formatDuration } from "../../util/duration.ts";
 import { journalDamageReasons } from "../checkers/ending.ts";
 import type { Collected } from "../fold/collect.ts";
 import { firstClause } from "../fold/left-broken.ts";
 import type { Ending } from "../fold/outcome.ts";
 import { resolveStepName } from "../fold/steps.ts";
 import { joinSentences } from "../fold/words.ts";
+import { summarizePressure } from "../pressure.ts";
 import type { Draft } from "./draft.ts";
 
 export function endingDrafts(ending: Ending, collected: Collected): readonly Draft[] {
@@ -25,6 +28,7 @@ export function endingDrafts(ending: Ending, collected: Collected): readonly Dra
         ...(index === 0 && { figure: say`still broken` }),
       }),
     ),
+    ...(broken.length > 0 ? overloadDrafts(collected) : []),
     ...journalDamageReasons(ending).map(
       (what): Draft => ({
         kind: "journal",
@@ -64,6 +68,14 @@ export function endingDrafts(ending: Ending, collected: Collected): readonly Dra
       }),
     ),
   ];
+}
+
+/** An undo that timed out on an overloaded machine is likely to time out again in `recover`. */
+function overloadDrafts({ pressure }: Collected): readonly Draft[] {
+  const summary = summarizePressure(pressure);
+  if (summary === null || summary.mean < HIGH_PRESSURE) return [];
+  const what = say`This machine was short of CPU for ${formatDuration(summary.highMs)}, which may have slowed the undo. Close other programs before you recover.`;
+  return [{ kind: "caveat", subject: say`Note`, what, verdict: null, isAlwaysShown: true }];
 }
 
 function settleStop(
