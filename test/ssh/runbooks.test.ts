@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { RunEvent } from "../../src/core/records/event.ts";
+import { RETIRED_COPIES } from "../../src/nodes/layouts/own-paths.ts";
 import { eventsOfType, packageDir } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
 import { doesNotApply } from "../support/needs.ts";
@@ -181,6 +182,9 @@ describe(
       await recover("inconclusive");
       await ask("get", "configmap", "since").toContain("since");
       expect(net()).toMatchObject({ copies: "kept" });
+      // This fails on a node without a copy. Later tests on these machines expect no residue.
+      for (const node of machines.planes)
+        execFileSync("docker", ["exec", node, "rm", "-r", RETIRED_COPIES]);
     });
   },
 );
