@@ -115,3 +115,17 @@ test.each([
   const numbers = { acked: "1-90", lost: "", doubled, reordered: "" };
   expect(fold({ doubled: 6, numbers }, []).reasons).toEqual(saying(shown));
 });
+
+test.each<[string, Partial<DataLedgerCheck>, Partial<typeof SENTINEL_OK>]>([
+  ["etcd's revision went backwards", {}, { wentBackwards: true }],
+  ["etcd lost writes too", {}, { lost: 4 }],
+  ["another database replicates asynchronously", { lost: 1, replication: "asynchronous" }, {}],
+])("a database's loss gets its own advice, although %s", (_name, other, inEtcd) => {
+  const { findings = [] } = fold({}, [mayLose(0, "rows"), mayLose(9, "other")], {
+    data: { ...SENTINEL_OK, ...inEtcd },
+    more: [dataLedgerChecked({ probe: "other", ...other }), dataLedgerChecked({ lost: 3 })],
+  });
+  expect(findings.map(({ next }) => next?.text)).toContainEqual(
+    expect.stringContaining("Check how writes reach disks"),
+  );
+});

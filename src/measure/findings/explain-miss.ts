@@ -11,6 +11,7 @@ import { likelyCauses } from "../fold/causes.ts";
 import type { Collected } from "../fold/collect.ts";
 import { isLoss } from "../fold/verdict.ts";
 import { classifyProbe } from "../layers.ts";
+import { boundDataLedgers, dataLedgersByProbe } from "../ledgers.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
 import type { Draft } from "./draft.ts";
 import { findWorstProbe, nameProbe } from "./names.ts";
@@ -36,7 +37,11 @@ export function explainMiss(
   };
 }
 
-function adviseOnLoss({ spec }: ObjectiveResult<Text>, { ledgers, data }: Collected): Text {
+function adviseOnLoss({ spec }: ObjectiveResult<Text>, collected: Collected): Text {
+  // A limit that names its databases says nothing about etcd, or about the other databases.
+  const bound = boundDataLedgers(spec, dataLedgersByProbe(collected));
+  const ledgers = collected.ledgers.filter(({ probe }) => bound.has(probe));
+  const data = spec.probes.length > 0 && bound.size > 0 ? null : collected.data;
   if (data?.wentBackwards === true)
     return say`Restart every API server and controller. If a snapshot was restored, add --bump-revision and --mark-compacted to that procedure.`;
   if (ledgers.some(({ lost, replication }) => lost > 0 && replication === "asynchronous"))
