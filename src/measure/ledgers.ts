@@ -32,6 +32,11 @@ export function boundDataLedgers({ probes }: ObjectiveSpec, dataLedgers: DataLed
   );
 }
 
+/** A limit that names its databases says nothing about etcd. */
+export function limitsEtcdLoss(spec: ObjectiveSpec, dataLedgers: DataLedgers): boolean {
+  return spec.probes.length === 0 || boundDataLedgers(spec, dataLedgers).size === 0;
+}
+
 export function lostRows(checks: readonly DataLedgerCheck[]): number {
   return checks.reduce((sum, { lost }) => sum + lost, 0);
 }

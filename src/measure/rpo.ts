@@ -17,6 +17,7 @@ import {
   type DataLedgers,
   dataLedgerSentence,
   dataLedgersByProbe,
+  limitsEtcdLoss,
 } from "./ledgers.ts";
 import { type LossSpan, lossSpan, lostFirstWrite, lostWhileVerifying } from "./loss.ts";
 import { type RestoredAge, UNKNOWN_AGE } from "./restored-age.ts";
@@ -55,7 +56,7 @@ export function judgeRpo(
       because: dataLedgerSentence(rows ?? { probe, replication: null }, judged.because),
     };
   });
-  const all = everyMs !== null && spec.probes.length === 0 ? [...inRows, inEtcd] : inRows;
+  const all = everyMs !== null && limitsEtcdLoss(spec, dataLedgers) ? [...inRows, inEtcd] : inRows;
   return (
     all.toSorted(
       (a, b) =>
@@ -71,13 +72,11 @@ export function lossCaveats(
   objectives: readonly ObjectiveResult<Text>[],
 ): readonly Text[] {
   if (hasRule(collected.run.rules, "lossBounds")) return [];
+  const dataLedgers = dataLedgersByProbe(collected);
   const isUnderstated = objectives.some(({ spec, verdict }) => {
     if (verdict !== "met" || !spec.promise.kind.startsWith("rpo")) return false;
-    const dataLedgers = [...boundDataLedgers(spec, dataLedgersByProbe(collected)).values()];
-    const checks =
-      spec.probes.length === 0 || dataLedgers.length === 0
-        ? [...dataLedgers, collected.data]
-        : dataLedgers;
+    const inRows = [...boundDataLedgers(spec, dataLedgers).values()];
+    const checks = limitsEtcdLoss(spec, dataLedgers) ? [...inRows, collected.data] : inRows;
     return checks.some((check) => check !== null && lostFirstWrite(check));
   });
   return isUnderstated

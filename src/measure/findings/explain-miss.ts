@@ -11,7 +11,7 @@ import { likelyCauses } from "../fold/causes.ts";
 import type { Collected } from "../fold/collect.ts";
 import { isLoss } from "../fold/verdict.ts";
 import { classifyProbe } from "../layers.ts";
-import { boundDataLedgers, dataLedgersByProbe } from "../ledgers.ts";
+import { boundDataLedgers, dataLedgersByProbe, limitsEtcdLoss } from "../ledgers.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
 import type { Draft } from "./draft.ts";
 import { findWorstProbe, nameProbe } from "./names.ts";
@@ -38,10 +38,10 @@ export function explainMiss(
 }
 
 function adviseOnLoss({ spec }: ObjectiveResult<Text>, collected: Collected): Text {
-  // A limit that names its databases says nothing about etcd, or about the other databases.
-  const bound = boundDataLedgers(spec, dataLedgersByProbe(collected));
+  const dataLedgers = dataLedgersByProbe(collected);
+  const bound = boundDataLedgers(spec, dataLedgers);
   const ledgers = collected.ledgers.filter(({ probe }) => bound.has(probe));
-  const data = spec.probes.length > 0 && bound.size > 0 ? null : collected.data;
+  const data = limitsEtcdLoss(spec, dataLedgers) ? collected.data : null;
   if (data?.wentBackwards === true)
     return say`Restart every API server and controller. If a snapshot was restored, add --bump-revision and --mark-compacted to that procedure.`;
   if (ledgers.some(({ lost, replication }) => lost > 0 && replication === "asynchronous"))

@@ -7,7 +7,7 @@ import { declaredProbe } from "../../core/records/customers.ts";
 import { hasRule } from "../../core/records/rules.ts";
 import type { Text } from "../../text/say.ts";
 import type { Collected } from "../fold/collect.ts";
-import { boundDataLedgers, dataLedgersByProbe } from "../ledgers.ts";
+import { boundDataLedgers, dataLedgersByProbe, limitsEtcdLoss } from "../ledgers.ts";
 import { boundWindows } from "../objectives.ts";
 import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "../recovery.ts";
 import { countedTimelines } from "../requests.ts";
@@ -48,10 +48,10 @@ export function settleHarm(
 
 function judgesStore(spec: ObjectiveSpec, store: string, collected: Collected): boolean {
   if (!spec.promise.kind.startsWith("rpo")) return false;
-  const dataLedgers = boundDataLedgers(spec, dataLedgersByProbe(collected));
+  const dataLedgers = dataLedgersByProbe(collected);
   return (
-    dataLedgers.has(store) ||
-    (store === ETCD_STORE && (spec.probes.length === 0 || dataLedgers.size === 0))
+    boundDataLedgers(spec, dataLedgers).has(store) ||
+    (store === ETCD_STORE && limitsEtcdLoss(spec, dataLedgers))
   );
 }
 
