@@ -22,6 +22,7 @@ spec:
     window: { type: duration, default: 30m, description: The change window that the whole upgrade has to fit in. }
     namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
     rto: { type: duration, default: 5m, description: The limit of workloads-back. }
+    heartbeatLoss: { type: duration, default: 2m, description: How long a node may send no heartbeat. Kubernetes marks it NotReady after 40 to 50 s. }
   objectives:
     - id: api-availability
       availability: 99%
@@ -36,6 +37,8 @@ spec:
       of: redundancyRestored
       source: "Your change window. A control plane takes kubeadm 3 to 4 minutes, a worker 15 s; three and two of them 11 min 39 s on two cores"
     - { id: others-back, rto: 5m, probes: [api-write, etcd-write, api-connect], optional: true }
+  accept:
+    - { probe: node-leases, upTo: "${{ parameters.heartbeatLoss }}", reason: kubelets hang on an API server while its etcd is upgraded }
   probes:
     api-read: { type: api-read, deadline: 1s }
     etcd-write: { type: etcd-write, every: 100ms }

@@ -129,6 +129,26 @@ test("a playbook can accept it", async () => {
   expect(run.summary).toContain("Accepted (retiring): no heartbeat");
 });
 
+test.each([
+  [72_000, {}, "passed", /Accepted \(kubelets hang .*\): no heartbeat came from w-1/],
+  [72_000, { heartbeatLoss: "30s" }, "failed", /^No heartbeat came from w-1/],
+  [180_000, {}, "failed", /^No heartbeat came from w-1/],
+])(
+  "a kubelet that hangs for %d ms of an upgrade, with %j: %s",
+  async (hangMs, set, outcome, text) => {
+    const run = await drill("maintenance/upgrade-rehearsal", {
+      set,
+      traits: { kubeletRetryMs: hangMs },
+      onEvent: at("step.injected", ({ world }) => {
+        const { state, clock } = world.cluster();
+        state.lastRenewals.set("w-1", clock.monoMs());
+      }),
+    });
+    expect(run.summary).toMatch(text);
+    expect(run.outcome).toBe(outcome);
+  },
+);
+
 test("a missing right is only a note", async () => {
   const run = await drill("etcd/leader-stop", {
     ...REAL,

@@ -7,6 +7,8 @@ spec:
   target: { type: kind, config: ha-upgrade }
   guards: { allowDataLoss: true }
   objectives: [{ rto: 5m }]
+  accept:
+    - { probe: node-leases, upTo: 2m, reason: kubelets hang on an API server while its etcd is upgraded }
   method:
     - name: Upgrade
       drill: upgrade-rehearsal
