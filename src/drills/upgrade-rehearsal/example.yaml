@@ -8,7 +8,7 @@ spec:
   guards: { allowDataLoss: true }
   objectives: [{ rto: 5m }]
   accept:
-    - { probe: node-leases, upTo: 2m, reason: kubelets hang on an API server while its etcd is upgraded }
+    - { probe: node-leases, upTo: 2m, reason: kubelets hang while etcd is upgraded }
   method:
     - name: Upgrade
       drill: upgrade-rehearsal
