@@ -1,5 +1,6 @@
 // Records what this version stores, as its archives in test/fixtures/released.
 //   node scripts/record-release.ts    (Linux, etcd, Docker and kind; about five minutes)
+// FIREDRILL_KIND_IMAGE picks the nodes' image.
 // The archive keeps PATH and the path of Node, so leave your own folders out of both.
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -115,6 +116,13 @@ async function recordPrediction(): Promise<void> {
   await firedrill(`run ${KIND} ${SIGNED} --plan predicted-plan.json ${drain}`);
 }
 
+async function recordUpgrade(): Promise<void> {
+  const old = readFileSync(join(ROOT, "shop.yaml"), "utf8");
+  await writeFile(join(ROOT, "next.yaml"), old.replace("periodSeconds: 2", "periodSeconds: 1"));
+  const releases = "--upgrade-from shop.yaml --deploy next.yaml --set rollback=true";
+  await firedrill(`run ${KIND} ${SIGNED} ${releases} application/upgrade`);
+}
+
 async function killRunnerWithoutQuorum(): Promise<void> {
   const command = splitCommand(`run ${LOCAL} --json playbooks/quorum.yaml`);
   const runner = execa(process.execPath, command, processOptions({}));
@@ -163,6 +171,7 @@ try {
   await killRunnerWithoutQuorum();
   await firedrill("recover");
   await recordPrediction();
+  await recordUpgrade();
   await recordHistory(firstDay);
   await killRunnerWithoutQuorum();
   writeArchives();

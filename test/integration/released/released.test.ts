@@ -330,6 +330,19 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
       expect.objectContaining({ workload: "shop/deployment/web", mark: "confirmed" }),
     );
   });
+
+  if (made < "0.6.0") return;
+
+  test.each(["upgrade", "rollback"])("the %s verifies, and keeps its verdict", async (playbook) => {
+    const run = runOf(playbook);
+    expect(await runOk("report", "verify", "--key", "test-run.pub", run)).toMatch(/ok +signature/);
+    expect(foldRunFolder(join(cwd, "reports", run))).toMatchObject({
+      outcome: "passed",
+      workloads: [{ name: "shop/web", verdict: "met" }],
+      releaseChanges: expect.arrayContaining([{ to: "new", claims: [], secrets: [] }]),
+    });
+    for (const format of FORMATS) await runOk("report", "render", "--format", format, run);
+  });
 });
 
 test.each(readdirSync(join(archives, "buckets")))(
