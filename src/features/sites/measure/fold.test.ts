@@ -15,6 +15,9 @@ import {
   intent,
   type Timed,
 } from "../../../../test/support/synthetic-run.ts";
+import { documentText } from "../../../report/document/text.ts";
+import { openRun } from "../../../report/opening/one-run.ts";
+import { ENGLISH } from "../../../text/say.ts";
 import type { SiteRole } from "../core/records.ts";
 
 /**
@@ -107,6 +110,19 @@ test.each([
     at(39_000, "site.checked", { writer: null, isSafe, text: `check ${index}` }),
   );
   expect(fold(SWITCH, more)).toMatchObject({ exitCode, reasons: saying(...reasons) });
+});
+
+test.each([
+  ["passed", []],
+  ["aborted", [at(31_000, "aborted", { by: "stop", reason: "enough" })]],
+])("the first screen of a run that %s names the writer", (outcome, more) => {
+  const checked = at(39_000, "site.checked", { writer: "b", isSafe: true, text: "b writes." });
+  const record = fold(SWITCH, [...more, checked]);
+  const screen = documentText(
+    { opening: openRun(record, ENGLISH), sections: [] },
+    { width: 80, color: false, language: ENGLISH },
+  );
+  expect([record.outcome, screen]).toEqual([outcome, expect.stringContaining("- b writes.")]);
 });
 
 test("the time without a standby, and the time in which a site could not be tried, are measured", () => {

@@ -17,7 +17,7 @@ export const ROLE_TEXT: Readonly<Record<SiteRole, Text>> = {
 };
 
 type SiteFindings = Readonly<
-  Record<"broken" | "failures" | "switches" | "remarks", readonly Text[]>
+  Record<"broken" | "writer" | "failures" | "switches" | "remarks", readonly Text[]>
 >;
 
 export function describeSites(result: SitesResult, { entries }: Collected): SiteFindings {
@@ -29,6 +29,7 @@ export function describeSites(result: SitesResult, { entries }: Collected): Site
       .map(({ text, message }) => recordedText(text, message));
   return {
     broken: ending(false),
+    writer: ending(true),
     failures: [
       ...(twoWritersMs > 0
         ? [say`Two writers: both sites acknowledged writes for ${formatDuration(twoWritersMs)}.`]
