@@ -1,5 +1,6 @@
 // A team's own change: its verdicts, and when its rollback runs.
 import { expect, test } from "vitest";
+import type { Op } from "../../src/core/operations/index.ts";
 import { readJournal } from "../../src/journal/journal.ts";
 import { foldRun } from "../../src/measure/fold/fold.ts";
 import { RunAborted } from "../../src/runner/abort.ts";
@@ -93,6 +94,26 @@ test("a runner that sleeps after the change doesn't roll it back", async () => {
     onEvent: at("step.finished", ({ interrupt }) => interrupt(slept)),
   });
   expect([run.exitCode, listRollbacks(run)]).toEqual([5, []]);
+});
+
+test("a rollback learns which processes the change left running", async () => {
+  const performed: Op[] = [];
+  await drill(CHANGE, {
+    before: (stage) => ({
+      target: {
+        ...stage.target,
+        perform: async (op, signal) => {
+          performed.push(op);
+          if (op.op !== "change.run") return await stage.target.perform(op, signal);
+          await takeEtcdDown(stage, signal);
+          return { exitCode: 0, leftGroup: 4242 };
+        },
+      },
+    }),
+  });
+  expect(performed).toContainEqual(
+    expect.objectContaining({ op: "change.rollBack", leftGroup: 4242 }),
+  );
 });
 
 test("Ctrl-C doesn't cut a rollback short", async () => {

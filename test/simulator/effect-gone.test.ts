@@ -73,3 +73,15 @@ test("recover repeats the proof, and closes the run once the effect is gone", as
   world.intercept = () => undefined;
   expect(await recover()).toEqual([]);
 });
+
+test("recover undoes both faults before it looks for either one's effect", async () => {
+  const text = playbook(step("first"), step("second"), "{ undo: second }", "{ undo: first }");
+  using run = await recordCrashPoints("custom/command", { text });
+  const point = run.points.findLast(({ after }) => after === "effect.checked");
+  if (point === undefined) throw new Error("no fault was proved");
+  const { world, recover } = await crashAt(run, point);
+  const commands: string[] = [];
+  world.intercept = (op) => void (op.op === "command.run" && commands.push(op.argv.join(" ")));
+  expect(await recover()).toEqual([]);
+  expect(commands).toEqual(["fix second", "fix first", "check first", "check second"]);
+});

@@ -230,6 +230,23 @@ test("a real node is not held longer while no probe watches customers", async ()
   expect(summary).toContain("only while a probe measures customer requests");
 });
 
+test("a real node is held until its pods have moved while a probe watches customers", async () => {
+  const set = { hold: "until-recovered" };
+  const run = await drill("nodes/power-loss", { set, isApproved: true, environment: "staging" });
+  const notes = listEvents(run, "note").map(({ text }) => text);
+  expect(notes).toContainEqual(expect.stringContaining("keeping the fault in place"));
+  expect(run.outcome, run.summary).toBe("passed");
+});
+
+test("a timer that can't be read is noted, and doesn't hold up the undo", async () => {
+  const undoTimers = () => Promise.reject(createError("TARGET_UNREACHABLE", say`no answer`));
+  const done = await run({}, { before: ({ target }) => ({ target: { ...target, undoTimers } }) });
+  expect(listEvents(done, "note")).toContainEqual(
+    expect.objectContaining({ kind: "warning", text: expect.stringContaining("already fired") }),
+  );
+  expect(listEvents(done, "step.undone")).toMatchObject([{ verified: true }]);
+});
+
 test("replicas are missing from the fault on, not from when Kubernetes notices", async () => {
   expect((await drill("managed/worker-partition")).summary).toMatch(/Replicas recovered 7\d/);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { at, objective } from "../../../test/support/judged-run.ts";
 import {
   all,
   type Behaviour,
@@ -142,6 +143,30 @@ test("a database's RPO doesn't cover etcd's lost writes", () => {
   expect(settle({ accept: [{ lostWrites: "etcd", reason: "r" }] }).harms).toMatchObject([
     { status: "accepted" },
   ]);
+});
+
+test.each([
+  [{}, "failed"],
+  [{ isExcused: true }, "passed"],
+] as const)("a workload that stays down, with %j, has %s", (excuse, outcome) => {
+  const found = [{ name: "shop/web", what: "shop/web is still down" }];
+  const more = [at(39_000, "down.checked", { found, more: 0, ...excuse })];
+  expect(fold(UP, UP, { more }).outcome).toBe(outcome);
+});
+
+test.each([
+  [10, "judged"],
+  [1000, "not-judged"],
+])("a limit of %i failed requests leaves an outage until the undo %s", (limit, status) => {
+  const objectives = [objective({ kind: "failed-requests", limit }, { probes: ["page"] })];
+  const { harms } = fold(UP, down(10_000, 25_500), { started: { objectives } });
+  expect(harms?.filter(({ subject }) => subject === "page")).toMatchObject([{ status }]);
+});
+
+test("nobody gets the credit for a recovery from a fault that was not proved", () => {
+  const recovererIf = (proved: boolean) =>
+    fold(down(10_000, 11_000), UP, { proved }).objectives[0]?.recoveredBy;
+  expect([recovererIf(true), recovererIf(false)]).toEqual(["system", undefined]);
 });
 
 test("a checker that throws could not look", () => {

@@ -390,6 +390,11 @@ describe("a runbook that builds a cluster", () => {
   test.each<[string, Scene, object]>([
     ["reaches every level", { proveBuild: reaching({}) }, REPAIRED],
     [
+      "reaches every level on an overloaded machine",
+      { proveBuild: reaching({}), target: overloaded },
+      REPAIRED,
+    ],
+    [
       "misses one",
       { proveBuild: reaching({ token: "no" }) },
       ending("failed", "seen at token", { netFired: false, at: null }),
