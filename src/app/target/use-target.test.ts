@@ -82,6 +82,16 @@ test("flags override the playbook's target, whose settings are ignored for anoth
   expect(specFor(local, smallRegistry, none, null)).toMatchObject({ type: "local", members: 5 });
 });
 
+test.each([
+  ["", false],
+  ["  requires: { kubernetes: { nodes: '>=2' } }\n", true],
+  ["  requires: { kubernetes: { apiServers: '>=2' } }\n", true],
+])("a local target for a playbook with %j has Kubernetes: %s", (requires, hasKubernetes) => {
+  expect(specFor(playbook(requires), smallRegistry, none, null)).toMatchObject({
+    kubernetes: hasKubernetes ? expect.anything() : null,
+  });
+});
+
 test("an option for another target type is refused", () => {
   expect(() => specFor(playbook(""), smallRegistry, { ...none, members: 5 }, "kind")).toThrow(
     "--members only applies to a local target",

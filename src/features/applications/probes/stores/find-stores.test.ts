@@ -116,6 +116,11 @@ test.each<[string, Entry[], string]>([
   ],
   ["a pooler", [pod("db", {}, { containers: [POSTGRES, POOLER] }), service("db", 6432)], "no port"],
   [
+    "a port that the pod doesn't name",
+    [service("db", 5432, { ports: [{ port: 5432, targetPort: "pool" }] })],
+    "no port",
+  ],
+  [
     "a standby",
     [pod("db", { env: env({ POSTGRES_MASTER_HOST: "db.example.test" }) })],
     "replicates",
