@@ -83,7 +83,7 @@ export const CLAIMS: readonly Claim[] = [
       "At an exact line of its journal, or inside `recover`, the runner gets SIGKILL, SIGTERM or Ctrl-C twice, or loses its disk space, its reports folder or its connection. " +
       "After `recover` or the auto-undo timer, etcdctl, kubectl, `/proc` and the machines' consoles must show the cluster as it was. Then another drill has to pass.",
     limits:
-      "These are seeded samples; two sites ran only with SIGKILL. kind and SSH have half of the drills; the test suites kill the others during their hold. " +
+      "These are seeded samples; two sites ran only with SIGKILL and SIGTERM. kind and SSH have half of the drills; the test suites kill the others during their hold. " +
       "Beside other work, 9 of 26 cells on local etcd failed the check that reads take under 700 ms; the same cells pass on an idle machine. " +
       "Losing the runner's machine is not tested here, and [some faults then stay](../guides/real-clusters.md#what-undoes-each-fault). Database drills and backup rehearsals are not covered.",
   },
@@ -173,7 +173,8 @@ export const CLAIMS: readonly Claim[] = [
       "Stryker makes one small change at a time to the safety rules in `prove/mutations/scope.ts`. Such a mutant is killed if a unit test or the simulator fails or hangs. " +
       "One that no test reaches, or that changes no behaviour, survives. Only wording is left out.",
     limits:
-      "This is a sample. Stryker changes no number, and removes no single call. The drills, the timing of recoveries and shell scripts are not covered.",
+      "This is a sample. Ten of its 30 survivors now have a test that kills them, but the rules outside the sample are no better tested for that. " +
+      "Integration tests and real drills are not counted. Stryker changes no number, and removes no single call. The drills, the timing of recoveries and shell scripts are not covered.",
   },
   {
     title: "Damaged input gets an explanation",
