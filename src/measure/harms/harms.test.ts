@@ -163,7 +163,7 @@ test.each([
   expect(harms?.filter(({ subject }) => subject === "page")).toMatchObject([{ status }]);
 });
 
-test("nobody gets the credit for a recovery from a fault that was not proved", () => {
+test("a recovery from an unproved fault is not credited to the system", () => {
   const recovererIf = (proved: boolean) =>
     fold(down(10_000, 11_000), UP, { proved }).objectives[0]?.recoveredBy;
   expect([recovererIf(true), recovererIf(false)]).toEqual(["system", undefined]);
