@@ -24,9 +24,15 @@ const SINCE = {
   helpfulCauses: 5,
   /** A node that loses its heartbeat fails the run, unless it is a victim. */
   nodeLeases: 5,
+  /** The paths of the cluster's own clients must recover: tokens, Service routes and DNS. */
+  clientPaths: 6,
+  /** The headline names the deepest cause that was seen, such as lost quorum or DNS. */
+  deepestCause: 6,
+  /** Pods that could not be read are not measured: they are neither up nor down. */
+  unreadPods: 6,
 } as const;
 
-export const RULES_VERSION = 5;
+export const RULES_VERSION = 6;
 
 type Rule = keyof typeof SINCE;
 
