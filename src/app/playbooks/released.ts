@@ -7,7 +7,7 @@ import type { PlaybookText, PlaybookTexts } from "../../playbook/read.ts";
 import { sha256 } from "../../util/digest.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 
-export const ARCHIVED_VERSIONS = ["0.5.0", "0.4.0"] as const;
+export const ARCHIVED_VERSIONS = ["0.6.0", "0.5.0", "0.4.0"] as const;
 
 export type ArchivedVersion = (typeof ARCHIVED_VERSIONS)[number];
 
