@@ -39,7 +39,8 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
-    - { id: others-back, rto: 2m, probes: [each-server, etcd-write, api-connect], optional: true }
+    - { id: new-connections-back, rto: 2m, probes: [api-connect], optional: true }
+    - { id: others-back, rto: 2m, probes: [each-server, etcd-write], optional: true }
   probes:
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
     etcd-write: { type: etcd-write, every: 50ms }

@@ -33,9 +33,9 @@ spec:
       source: "Replace with your own: how many reads may fail while the API is overloaded"
     - id: api-back
       rto: ${{ parameters.rto }}
-      probes: [api-read, scheduling]
+      probes: [api-read, scheduling, api-connect]
       source: "Replace with your own: the flood itself is part of this time"
-    - { id: others-back, rto: 2m, probes: [api-write, api-connect], optional: true }
+    - { id: others-back, rto: 2m, probes: [api-write], optional: true }
   probes:
     # Not as an administrator, whom the API never lets wait.
     ordinary-client: { type: api-read, as: ordinary-client, every: 200ms, deadline: 5s }

@@ -38,7 +38,8 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
-    - { id: others-back, rto: 30s, probes: [each-server, watch, workloads, api-connect], optional: true }
+    - { id: new-connections-back, rto: 30s, probes: [api-connect], optional: true }
+    - { id: others-back, rto: 30s, probes: [each-server, watch, workloads], optional: true }
   probes:
     api-read: { type: api-read, every: 50ms, deadline: 1s }
     api-write: { type: api-write, every: 50ms, deadline: 1s }

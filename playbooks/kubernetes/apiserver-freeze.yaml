@@ -24,7 +24,8 @@ spec:
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
-    - { id: others-back, rto: 30s, probes: [each-server, watch, api-connect], optional: true }
+    - { id: new-connections-back, rto: 30s, probes: [api-connect], optional: true }
+    - { id: others-back, rto: 30s, probes: [each-server, watch], optional: true }
   probes:
     api-read: { type: api-read, every: 50ms, deadline: 1s }
     api-write: { type: api-write, every: 50ms, deadline: 1s }

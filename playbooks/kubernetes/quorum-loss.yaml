@@ -32,7 +32,8 @@ spec:
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-    - { id: others-back, rto: 2m, probes: [cached-read, api-connect], optional: true }
+    - { id: new-connections-back, rto: 2m, probes: [api-connect], optional: true }
+    - { id: others-back, rto: 2m, probes: [cached-read], optional: true }
   probes:
     cached-read: { type: api-read, cached: true, through: servers, every: 200ms, deadline: 1s }
     etcd-write: false

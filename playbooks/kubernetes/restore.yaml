@@ -25,7 +25,7 @@ spec:
   objectives:
     - id: api-back
       rto: ${{ parameters.rto }}
-      probes: [api-read, api-write]
+      probes: [api-read, api-write, api-connect]
       step: Lose all data and restore it
       source: "Replace with your own: how long the control plane may be gone"
     - id: caches-agree
@@ -47,7 +47,7 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
-    - { id: others-back, rto: 5m, probes: [cached-read, watch, etcd-write, reconcile, scheduling, api-connect], optional: true }
+    - { id: others-back, rto: 5m, probes: [cached-read, watch, etcd-write, reconcile, scheduling], optional: true }
   probes:
     cached-read: { type: api-read, cached: true, through: servers, every: 200ms, deadline: 1s }
     etcd-write: { type: etcd-write, every: 50ms }

@@ -25,7 +25,7 @@ spec:
       source: "Field practice: another leader works within 30 s. k3s and RKE2 elect one in 5 to 10 s, kubeadm in 1 to 2 s"
     - id: api-back
       rto: ${{ parameters.rto }}
-      probes: [api-read, api-write]
+      probes: [api-read, api-write, api-connect]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
       rpo: 0 writes
@@ -34,7 +34,6 @@ spec:
       rto: 10m
       of: redundancyRestored
       source: "Field practice: a member that is back catches up within minutes"
-    - { id: others-back, rto: 30s, probes: [api-connect], optional: true }
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
   steadyState:

@@ -20,7 +20,7 @@ spec:
   objectives:
     - id: api-back
       rto: ${{ parameters.rto }}
-      probes: [api-read, api-write]
+      probes: [api-read, api-write, api-connect]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
       rpo: 0 writes
@@ -29,7 +29,7 @@ spec:
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
-    - { id: others-back, rto: 30s, probes: [etcd-write, api-connect], optional: true }
+    - { id: others-back, rto: 30s, probes: [etcd-write], optional: true }
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
     customers: false

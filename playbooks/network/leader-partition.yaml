@@ -25,7 +25,7 @@ spec:
       source: "Field practice: another leader works within 30 s. etcd elects one in 1 to 2 s by default; the rest is clients that find it"
     - id: api-back
       rto: ${{ parameters.rto }}
-      probes: [api-read, api-write]
+      probes: [api-read, api-write, api-connect]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
       rpo: 0 writes
@@ -34,7 +34,6 @@ spec:
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
-    - { id: others-back, rto: 30s, probes: [api-connect], optional: true }
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
     customers: false

@@ -21,7 +21,7 @@ spec:
   objectives:
     - id: api-back
       rto: ${{ parameters.rto }}
-      probes: [api-read]
+      probes: [api-read, api-connect]
       source: "Replace with your own: how long your services live without a control plane, machines switched on included"
     - id: redundancy-back
       rto: 10m
@@ -30,7 +30,7 @@ spec:
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-    - { id: others-back, rto: 5m, probes: [etcd-write, api-write, api-connect], optional: true }
+    - { id: others-back, rto: 5m, probes: [etcd-write, api-write], optional: true }
   probes:
     etcd-write: { type: etcd-write, every: 200ms }
   guards: { allowQuorumLoss: true, allowApiOutage: true, maxDuration: 40m }

@@ -38,7 +38,8 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
-    - { id: others-back, rto: 3m, probes: [each-server, api-connect], optional: true }
+    - { id: new-connections-back, rto: 3m, probes: [api-connect], optional: true }
+    - { id: others-back, rto: 3m, probes: [each-server], optional: true }
   probes:
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
     customers:

@@ -33,7 +33,8 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
-    - { id: others-back, rto: 2m, probes: [each-server, workloads, api-connect], optional: true }
+    - { id: new-connections-back, rto: 2m, probes: [api-connect], optional: true }
+    - { id: others-back, rto: 2m, probes: [each-server, workloads], optional: true }
   probes:
     each-server: { type: api-read, through: servers, every: 200ms, deadline: 1s }
     workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }

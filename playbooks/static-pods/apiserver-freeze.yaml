@@ -24,7 +24,7 @@ spec:
   objectives:
     - id: through-the-front
       rto: ${{ parameters.rto }}
-      probes: [api-read, api-write]
+      probes: [api-read, api-write, api-connect]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: redundancy-back
       rto: 5m
@@ -35,7 +35,7 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
-    - { id: others-back, rto: 30s, probes: [each-server, workloads, api-connect], optional: true }
+    - { id: others-back, rto: 30s, probes: [each-server, workloads], optional: true }
   probes:
     each-server: { type: api-read, through: servers, every: 200ms, deadline: 1s }
     workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }

@@ -28,7 +28,7 @@ spec:
       source: "Replace with your own: how long the control plane may be gone. It lasts as long as the majority is away"
     - id: api-back
       rto: 3m
-      probes: [api-read, api-write]
+      probes: [api-read, api-write, api-connect]
       source: "Stacked etcd: an API server goes with its member. Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
       rpo: 0 writes
@@ -42,7 +42,6 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
-    - { id: others-back, rto: 3m, probes: [api-connect], optional: true }
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
     customers:
