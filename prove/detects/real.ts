@@ -9,6 +9,7 @@ import { ETCD_PAIRS } from "./etcd-pairs.ts";
 import { KIND_PAIRS } from "./kind-pairs.ts";
 import { openKubeadm } from "./kubeadm.ts";
 import { KUBEADM_PAIRS } from "./kubeadm-pairs.ts";
+import { LINK_PAIR } from "./link-pair.ts";
 import { type Judged, printPair, type Run, summarize } from "./pair.ts";
 import { POSTGRES_PAIRS } from "./postgres-pairs.ts";
 import { type RealPair, runCli, type Turn } from "./real-pair.ts";
@@ -44,7 +45,7 @@ export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result
   await runGroup("etcd", ETCD_PAIRS, async () => null);
   await runGroup("kind", KIND_PAIRS, startShop);
   if (whyNoMachines === null || only.includes("kubeadm"))
-    await runGroup("kubeadm", KUBEADM_PAIRS, openKubeadm);
+    await runGroup("kubeadm", [...KUBEADM_PAIRS, LINK_PAIR], openKubeadm);
   else if (only === "") notes.push(`the pairs on kubeadm did not run: ${whyNoMachines}`);
   return summarize(all, notes);
 }

@@ -90,6 +90,9 @@ const REQUESTS_ON_API = trait("Every request asks the API", { requestsNeed: "api
 const ALWAYS_PULLS = trait("Every start pulls its image", { startNeeds: "provider" });
 const NO_CACHE = trait("Every request asks the provider", { requestsNeed: "provider" });
 const READINESS = trait("The readiness probe asks the provider", { readinessNeeds: "provider" });
+const PARTED_FOLLOWERS = trait("A firewall separates etcd's two followers", {
+  brokenLinks: [["cp-2", "cp-3"]],
+});
 const NO_CHECKS = trait("The balancer has no health check", { balancerCheckMs: Infinity });
 const TCP_CHECKS = trait("The balancer checks only TCP, so only new connections suffer", {
   balancerChecks: "tcp",
@@ -201,6 +204,10 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
   pair("etcd/leader-crash", SLOW_ELECTION, /not recovered .* after etcd leader/, "writes-back"),
   pair("etcd/leader-freeze", SLOW_ELECTION, /not recovered .* after etcd leader/, "writes-back"),
   pair("etcd/leader-stop", NO_HANDOVER, /Writes recovered/, "writes-back"),
+  {
+    ...pair("etcd/leader-stop", PARTED_FOLLOWERS, /can't reach each other's peer port/),
+    isRefused: true,
+  },
   pair("static-pods/etcd-leader-crash", TCP_CHECKS, NEW_CONNECTIONS, "api-back"),
   pair("static-pods/etcd-leader-freeze", NO_CHECKS, BY_UNDO, "api-back"),
   pair("static-pods/etcd-leader-stop", TCP_CHECKS, NEW_CONNECTIONS, "api-back"),

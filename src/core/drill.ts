@@ -108,6 +108,8 @@ export interface StepPlan {
    * can reach is elected.
    */
   readonly membersApart?: readonly Pair[];
+  /** Members that are down one at a time. `membersDown` then holds only the first. */
+  readonly membersInTurn?: readonly string[];
   /** Kubernetes components that are down during the fault. */
   readonly componentsDown?: readonly string[];
   /** Nodes that accept no pods during the fault. */

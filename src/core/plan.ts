@@ -105,6 +105,8 @@ export interface PlannedStep {
    * part of the digest.
    */
   readonly membersApart?: readonly Pair[];
+  /** Members that it takes down one at a time, if any. Not part of the digest. */
+  readonly membersInTurn?: readonly string[];
   /**
    * The drill's predictions from the current state. Not part of the digest, since the numbers
    * change while the plan doesn't.

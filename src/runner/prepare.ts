@@ -37,6 +37,7 @@ import {
   checkRequires,
   refuse,
 } from "./guards/guards.ts";
+import { checkPlanLinks } from "./guards/link-guard.ts";
 import { checkMeasurable } from "./guards/measurable.ts";
 import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
 import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
@@ -159,7 +160,10 @@ export async function prepareRun(
     ...(await guardEachCluster(
       options,
       view,
-      (part, seen) => checkBlastRadius(playbook, registry, sitePlan(plan, part.site), seen),
+      async (part, seen) => [
+        ...checkBlastRadius(playbook, registry, sitePlan(plan, part.site), seen),
+        ...(await checkPlanLinks(part, registry, sitePlan(plan, part.site), seen, signal)),
+      ],
       signal,
     )),
     ...(await askFeatures((each) => each.checkMethod?.(options, signal))),

@@ -13,6 +13,7 @@ import { noteFinished, noteStarted } from "./steps/events.ts";
 import { beginKeyPhase } from "./steps/key-phase.ts";
 import { deferProof, proveFault } from "./steps/prove.ts";
 import { type PreparedStep, readPriorState } from "./steps/read.ts";
+import { recheckLinks } from "./steps/recheck-links.ts";
 import { neverEndsEarly } from "./undo/early-undo.ts";
 import { keepExactUndo } from "./undo/exact-undo.ts";
 import { disarm, undoTimerId } from "./undo/undo.ts";
@@ -31,6 +32,7 @@ export async function runDrillStep(
 
   // 1. Read the cluster, and work out the fault and its undo.
   const prepared = await readPriorState(context, turn, signal);
+  await recheckLinks(context, prepared, signal);
 
   // 2. Record the undo on disk.
   await recordIntent(context, prepared.intent, signal);

@@ -1,6 +1,8 @@
 // A kubeadm cluster with no findings, as its API and machines show it: three control plane nodes,
 // two workers and a shop. Tests break it.
+
 import { durabilityFromSettings } from "../../src/core/etcd/durability.ts";
+import type { Pair } from "../../src/core/etcd/partition.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
 import type { MetricComponent, MetricsPage } from "../../src/core/target/metrics.ts";
 import type { ClockOffset, Healer } from "../../src/core/target/precautions.ts";
@@ -11,6 +13,7 @@ import type { Acceptance, ReadinessReport } from "../../src/features/readiness/c
 import { judge } from "../../src/features/readiness/judge.ts";
 import { rules } from "../../src/features/readiness/rules/index.ts";
 import { ENGLISH, type Language } from "../../src/text/say.ts";
+import { fakePeers } from "./fake-peers.ts";
 import { fakeTraffic } from "./fake-traffic.ts";
 import { memoryTarget } from "./memory-target.ts";
 
@@ -30,6 +33,8 @@ export interface ReadyCluster {
   leader: string | null;
   /** Members that are in the member list but run nowhere. */
   readonly lost: string[];
+  /** Directions in which one member can't connect to another. */
+  readonly blocked: Pair[];
   quotaBytes: number;
   /** Those of cp-1. */
   readonly etcdSettings: Map<string, string>;
@@ -137,6 +142,7 @@ export function readyCluster(): ReadyCluster {
     members: PLANES.map(memberView),
     leader: "cp-1",
     lost: [],
+    blocked: [],
     quotaBytes: 2 ** 31,
     etcdSettings: new Map(),
     kubeletServers: new Map(PLANES.map((node) => [node, [`address-of-${node}`]])),
@@ -259,6 +265,7 @@ function readyTarget(cluster: ReadyCluster): Target {
       ...base.etcd,
       quotaBytes: async () => cluster.quotaBytes,
     },
+    readPeers: fakePeers(cluster.blocked),
     etcdDurability: async (member) =>
       durabilityFromSettings(member === "cp-1" ? cluster.etcdSettings : new Map()),
     metrics: async (component) => scrapeMetrics(cluster, component),

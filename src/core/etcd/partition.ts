@@ -11,14 +11,15 @@ export function areApart(pairs: readonly Pair[], a: string, b: string): boolean 
 
 /**
  * The largest group that any one member reaches, itself included. No leader can have more
- * followers.
+ * followers. Members that are `behind` can follow, but not lead.
  */
 export function largestFollowing(
   names: readonly string[],
   pairs: readonly Pair[],
+  behind: readonly string[] = [],
 ): readonly string[] {
   let largest: readonly string[] = [];
-  for (const leader of names) {
+  for (const leader of names.filter((name) => !behind.includes(name))) {
     const following = names.filter((name) => !areApart(pairs, leader, name));
     if (following.length > largest.length) largest = following;
   }

@@ -7,6 +7,7 @@ import type { Releases } from "../application/release.ts";
 import type { Overload } from "../backup/overload.ts";
 import type { Durability } from "../etcd/durability.ts";
 import type { HistoryPage } from "../etcd/key-history.ts";
+import type { ReadPeers } from "../etcd/links.ts";
 import type { KubeClient, KubeConnection } from "../kube/client.ts";
 import type { KubeAccess, Permission } from "../kube/permission.ts";
 import type { TrafficReader } from "../kube/traffic.ts";
@@ -448,6 +449,8 @@ export interface Target extends AsyncDisposable {
    * Absent where only Firedrill can change them.
    */
   readonly weakSpots?: (signal: AbortSignal) => Promise<readonly WeakSpot[]>;
+  /** Absent where only Firedrill's own relays lie between etcd's members. */
+  readonly readPeers?: ReadPeers;
   /** Null if the member's settings can't be read. */
   readonly etcdDurability?: (member: string, signal: AbortSignal) => Promise<Durability | null>;
   /** The error that keeps one of these members or components from starting; null if none is known. */

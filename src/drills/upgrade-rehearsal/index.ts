@@ -119,6 +119,7 @@ export const upgradeRehearsal = defineDrill({
       ],
       // Only one node is down at a time, so the first represents them all.
       membersDown: [first],
+      membersInTurn: controlPlanes,
       componentsDown: [`apiserver-${first}`, `controller-manager-${first}`, `scheduler-${first}`],
       nodesDown: [first],
       nodesSilent: [],

@@ -1,6 +1,7 @@
 // Collects data about a cluster's machines: control plane placement, etcd, certificates and
 // kubelets.
 
+import { type Links, surveyLinks } from "../../core/etcd/links.ts";
 import { getPath } from "../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Node } from "../../core/kube/objects.ts";
@@ -94,6 +95,16 @@ export async function collectEtcd(
   return members.length === 0
     ? missing("noEtcd")
     : { value: { members, strays: [], leader: null } };
+}
+
+export async function collectEtcdLinks(
+  { readPeers }: Target,
+  view: ClusterView,
+  signal: AbortSignal,
+): Promise<Read<Links>> {
+  if (view.members.length === 0) return missing("noEtcdAccess");
+  if (readPeers === undefined) return missing("oneMachine");
+  return { value: await surveyLinks(readPeers, view, signal) };
 }
 
 function findEtcdPod(pods: Read<readonly PodSummary[]>, node: string): PodSummary | undefined {

@@ -14,6 +14,7 @@ import { detectConventions, detectDatastore, isEtcdExternal } from "./collect-di
 import {
   collectCertificates,
   collectEtcd,
+  collectEtcdLinks,
   collectKubeletServers,
   collectKubelets,
   collectPlanes,
@@ -79,7 +80,10 @@ export async function collect(
       signal,
     ),
   ]);
-  const kubeletServers = await collectKubeletServers(target, view, signal);
+  const [kubeletServers, etcdLinks] = await Promise.all([
+    collectKubeletServers(target, view, signal),
+    collectEtcdLinks(target, view, signal),
+  ]);
   const counts = await sampling.finish(signal);
   // Several k3s servers without etcd share an external database.
   const isExternal = datastore === "other" && conventions.datastore === "etcd-if-labelled";
@@ -89,6 +93,7 @@ export async function collect(
     datastore: { value: datastore },
     planes: collectPlanes(view, nodes, isExternal || isEtcdExternal(view, all, itemsOrEmpty(pods))),
     etcd,
+    etcdLinks,
     nodes,
     pods,
     certificates,

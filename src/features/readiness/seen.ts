@@ -2,6 +2,7 @@
 // and only the rules that need it are skipped.
 
 import type { Durability } from "../../core/etcd/durability.ts";
+import type { Links } from "../../core/etcd/links.ts";
 import type { Conventions } from "../../core/kube/distributions.ts";
 import type {
   Lease,
@@ -175,6 +176,7 @@ export interface ClusterFacts extends StandbyFacts {
   readonly version: string;
   readonly planes: Planes;
   readonly etcd: Etcd;
+  readonly etcdLinks: Links;
   readonly nodes: readonly Node[];
   readonly pods: readonly PodSummary[];
   readonly workloads: readonly WorkloadSummary[];

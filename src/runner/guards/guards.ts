@@ -1,15 +1,13 @@
 // Conditions that refuse a run before anything is touched. Each reports what it compared.
 
 import { createError } from "../../core/errors.ts";
-import { largestFollowing } from "../../core/etcd/partition.ts";
 import { missingVotes, votingMembers } from "../../core/etcd/voters.ts";
 import { isComponentUp } from "../../core/kube/client.ts";
 import { quorumSize } from "../../core/kube/selector.ts";
-import type { Plan, PlannedStep } from "../../core/plan.ts";
+import type { Plan } from "../../core/plan.ts";
 import type { Danger } from "../../core/planning/danger.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import { joinClauses, recordField } from "../../core/records/recorded.ts";
-import { STEP_KINDS } from "../../core/step-kinds.ts";
 import { describeLack } from "../../core/target/need.ts";
 import { onlyRestoresCopies, requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import { CAPABILITIES, type Target } from "../../core/target/target.ts";
@@ -19,6 +17,7 @@ import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { requireDrill } from "../plan/bind-step.ts";
 import type { GuardFinding } from "./finding.ts";
+import { withoutDrains, worstDown } from "./outages.ts";
 
 /**
  * Refuses with TARGET_LACKS_CAPABILITY when a drill, assertion or probe needs what the target
@@ -232,14 +231,6 @@ export function checkBlastRadius(
   ];
 }
 
-/** A stacked member has its node's name, but a drain evicts neither static pods nor services. */
-function withoutDrains(registry: Registry, plan: Plan): Plan {
-  const steps = plan.steps.filter(
-    ({ drill }) => drill === null || requireDrill(registry, drill).nodeFault !== "drain",
-  );
-  return { ...plan, steps };
-}
-
 function destroysData(registry: Registry, { steps }: Plan): boolean {
   return steps.some(
     (step) => step.drill !== null && requireDrill(registry, step.drill).blastRadius === "cluster",
@@ -308,46 +299,6 @@ function checkApiServers(
       ),
     },
   ];
-}
-
-/** Whether a step cuts a member off from the leader, but not from a quorum. */
-function isCutOff({ victims, membersApart = [] }: PlannedStep, name: string): boolean {
-  return victims.includes(name) && membersApart.some((pair) => pair.includes(name));
-}
-
-/** The largest set of `names` that is without service at any moment of a plan. */
-function worstDown(
-  plan: Plan,
-  names: readonly string[],
-  alreadyDown: readonly string[],
-): readonly string[] {
-  let worst: readonly string[] = alreadyDown;
-  const open = new Map<string, PlannedStep>();
-  for (const step of plan.steps) {
-    if (step.undoes !== null) open.delete(step.undoes);
-    if (STEP_KINDS[step.kind].ends === "all") open.clear();
-    if (step.kind !== "drill") continue;
-    open.set(step.name, step);
-    const steps = [...open.values()];
-    const apart = steps.flatMap(({ membersApart = [] }) => membersApart);
-    const lost = new Set([
-      ...alreadyDown,
-      ...steps.flatMap((each) => each.victims.filter((name) => !isCutOff(each, name))),
-    ]);
-    const left = names.filter((name) => !lost.has(name));
-    // While the leader has a quorum, members cut off from it are unavailable. Otherwise a member
-    // that they can reach may take over.
-    const led = largestFollowing(
-      left.filter((name) => !steps.some((each) => isCutOff(each, name))),
-      apart,
-    );
-    const served = led.length >= quorumSize(names.length) ? led : largestFollowing(left, apart);
-    const down = names.filter((name) => !served.includes(name));
-    if (down.length > worst.length) worst = down;
-    // A rehearsed procedure brings its victims back before the next step.
-    if (step.recovers.length > 0 || step.rise !== undefined) open.delete(step.name);
-  }
-  return worst;
 }
 
 /** Checks that the operations have all they need, and reports everything missing at once. */

@@ -62,6 +62,7 @@ export const STEP_FIELDS: FieldRoles<PlannedStep & { readonly prediction?: unkno
   nodesSilent: "display",
   bootsNodes: "display",
   membersApart: "display",
+  membersInTurn: "display",
   notes: "display",
   stands: "display",
   prediction: "display",

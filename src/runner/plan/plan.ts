@@ -327,12 +327,13 @@ function emptyStep(step: MethodStep, index: number): PlannedStep {
 
 /** The lists that inform guards and readers but stay out of the digest. Empty ones are omitted. */
 function advisoryFields(
-  { nodesDown = [], membersApart = [], stands = [] }: StepPlan,
+  { nodesDown = [], membersApart = [], membersInTurn, stands = [] }: StepPlan,
   notes: NonNullable<PlannedStep["notes"]>,
-): Pick<PlannedStep, "nodesDown" | "membersApart" | "notes" | "stands"> {
+): Pick<PlannedStep, "nodesDown" | "membersApart" | "membersInTurn" | "notes" | "stands"> {
   return {
     ...(nodesDown.length > 0 && { nodesDown }),
     ...(membersApart.length > 0 && { membersApart }),
+    ...(membersInTurn && { membersInTurn }),
     ...(notes.length > 0 && { notes }),
     ...(stands.length > 0 && { stands }),
   };

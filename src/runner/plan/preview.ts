@@ -17,6 +17,7 @@ import {
 import type { GuardFinding } from "../guards/finding.ts";
 import { checkFreeze } from "../guards/freeze-guards.ts";
 import { checkBlastRadius, checkNeeds } from "../guards/guards.ts";
+import { checkPlanLinks } from "../guards/link-guard.ts";
 import { checkMeasurable } from "../guards/measurable.ts";
 import { checkTarget } from "../guards/target-guards.ts";
 import { planProgramPods } from "../measuring/program-pods.ts";
@@ -75,7 +76,10 @@ export async function previewRun(
     ...(await guardEachCluster(
       request,
       view,
-      (part, seen) => checkBlastRadius(playbook, registry, sitePlan(plan, part.site), seen),
+      async (part, seen) => [
+        ...checkBlastRadius(playbook, registry, sitePlan(plan, part.site), seen),
+        ...(await checkPlanLinks(part, registry, sitePlan(plan, part.site), seen, signal)),
+      ],
       signal,
     )),
     ...(await askFeatures((each) => each.checkMethod?.(request, signal))),

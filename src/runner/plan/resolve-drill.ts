@@ -18,6 +18,7 @@ const MOMENTARY: ReadonlySet<string> = new Set([
   "credentials",
   "changes under way",
   "etcd members",
+  "etcd links",
   "clocks",
 ]);
 

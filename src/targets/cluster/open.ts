@@ -30,6 +30,7 @@ import { findExitError } from "./inspect/exit-error.ts";
 import { clusterFacts } from "./inspect/facts.ts";
 import { clusterMachineReader } from "./inspect/machine-reader.ts";
 import { clusterMetrics } from "./inspect/metrics.ts";
+import { peerReader } from "./inspect/peer-links.ts";
 import { createClusterReader } from "./inspect/reader.ts";
 import { nodeSetup, scanNode } from "./inspect/scan.ts";
 import { findWeakSpots, readDurability } from "./inspect/weak-spots.ts";
@@ -154,6 +155,7 @@ export async function openCluster(
   const pods =
     kube === null || options.undoPods === undefined ? undefined : undoPods(kube, options.undoPods);
   const undoTimers = clusterUndoTimers(context, operations, options.guardian, pods);
+  const metrics = clusterMetrics({ layout, machines, members, clients, kube });
   const close = opening.keep();
   return {
     type,
@@ -190,7 +192,8 @@ export async function openCluster(
     kube,
     machines: machines.length === 0 ? null : clusterMachineReader(context),
     disks: clusterDisks(context),
-    metrics: clusterMetrics({ layout, machines, members, clients, kube }),
+    metrics,
+    readPeers: peerReader(allMembers, metrics),
     connection: () => connection,
     credentialEnds: () => credentialEnds(connection),
     readBackup: (file, signal) =>

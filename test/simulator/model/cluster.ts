@@ -1,4 +1,5 @@
 // One simulated cluster: the in-memory fakes, and the state that makes things take time.
+import { areApart } from "../../../src/core/etcd/partition.ts";
 import type { UndoTimerState } from "../../../src/core/target/target.ts";
 import type { Clock } from "../../../src/util/clock.ts";
 import {
@@ -86,7 +87,8 @@ export function createCluster(options: ClusterOptions, saved?: SavedCluster): Cl
 
   const isCut = etcd.separated;
   const isStalled = (member: string) => state.disks.get(member)?.syncMs === Infinity;
-  etcd.separated = (a, b) => isStalled(a) || isStalled(b) || isCut(a, b);
+  etcd.separated = (a, b) =>
+    isStalled(a) || isStalled(b) || isCut(a, b) || areApart(options.traits.brokenLinks, a, b);
 
   let earlier = state.since;
   let nextRound: { atMs: number; timer: Disposable } | undefined;

@@ -1,4 +1,6 @@
 // etcd as its clients see it: elections take time, and a write needs a quorum.
+import type { PeerReading } from "../../../src/core/etcd/links.ts";
+import { areApart, type Pair } from "../../../src/core/etcd/partition.ts";
 import { SAMPLE, type SampleCode } from "../../../src/core/probe.ts";
 import type { ClusterView } from "../../../src/core/target/view.ts";
 import { sleep } from "../../../src/util/clock.ts";
@@ -44,6 +46,21 @@ export function viewEtcd(cluster: Cluster): ClusterView {
     leader: null,
     members: members.map((each) => ({ ...each, believesLeader: null })),
   };
+}
+
+/** etcd's own count of peers misses every cut, as it does for the first minutes. */
+export function readPeers({ etcd }: Cluster, names: readonly string[]): readonly PeerReading[] {
+  const cuts = etcd.links.filter(({ cut }) => cut).map(({ from, to }): Pair => [from, to]);
+  return names.flatMap((from) =>
+    names
+      .filter((to) => to !== from)
+      .map((to) => ({
+        from,
+        to,
+        connects: !etcd.separated(from, to) && !areApart(cuts, from, to),
+        isActive: true,
+      })),
+  );
 }
 
 export function hasAlarm({ etcd }: Cluster): boolean {

@@ -13,7 +13,7 @@ import { fakeDisks } from "../../support/fake-operations/disks.ts";
 import { etcdReader, memoryTarget } from "../../support/memory-target.ts";
 import { openApi, readRenewTime } from "./api.ts";
 import type { Cluster } from "./cluster.ts";
-import { awaitElection, USUAL_SYNC_MS, viewEtcd } from "./etcd.ts";
+import { awaitElection, readPeers, USUAL_SYNC_MS, viewEtcd } from "./etcd.ts";
 import { scanCluster } from "./residue.ts";
 
 const QUOTA_BYTES = 16 * 1024 ** 2;
@@ -58,6 +58,11 @@ export function readingTarget(cluster: Cluster): Target {
           kubeletServer: async (node) => readKubeletServer(cluster, node),
         }
       : null,
+    readPeers: async (peers) =>
+      readPeers(
+        cluster,
+        peers.map((peer) => peer.name),
+      ),
     disks: diskReader(cluster),
     metrics: async (component) =>
       component === "etcd" ? members.map((member) => readMetrics(cluster, member)) : [],

@@ -1,4 +1,5 @@
 // How the model behaves. A test plants a weakness by changing one of these.
+import type { Pair } from "../../../src/core/etcd/partition.ts";
 import type { FakeKube } from "../../support/fake-kube.ts";
 
 /** A provider is whatever `dependency.cut` cuts off: a database, a registry, a login service. */
@@ -32,6 +33,8 @@ export const HEALTHY = {
   electionTimeoutMs: 1000,
   /** Whether SIGTERM reaches a leader, which then hands over. */
   handsOver: true,
+  /** Members between which a firewall drops etcd's peer traffic. */
+  brokenLinks: [] as readonly Pair[],
   /** Until the members that bring a quorum back have loaded their data. */
   replayMs: 0,
   /** How long one member takes to restore a snapshot. */

@@ -19,6 +19,7 @@ import { etcdDatabase } from "./etcd/database.ts";
 import { etcdDurability } from "./etcd/durability.ts";
 import { etcdFsync } from "./etcd/fsync.ts";
 import { etcdHealth } from "./etcd/health.ts";
+import { etcdLinks } from "./etcd/links.ts";
 import { etcdMembers } from "./etcd/members.ts";
 import { etcdVersions } from "./etcd/versions.ts";
 import { freeMemory } from "./free-memory.ts";
@@ -43,6 +44,7 @@ export const rules: readonly Rule[] = [
   controlPlaneZones,
   etcdMembers,
   etcdHealth,
+  etcdLinks,
   etcdVersions,
   etcdDatabase,
   etcdDurability,

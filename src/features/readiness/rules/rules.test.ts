@@ -47,6 +47,19 @@ const FAULTS: readonly (readonly [
       void etcdSettings.set("unsafe-no-fsync", "true").set("wal-dir", "/dev/shm/wal"),
     ["high etcd-durability/cp-1/unsafe-no-fsync", "high etcd-durability/cp-1/folder"],
   ],
+  [
+    "followers that can't reach each other",
+    ({ blocked }) => void blocked.push(["cp-3", "cp-2"]),
+    ["high etcd-peer-links/cp-2/cp-3"],
+  ],
+  [
+    "one broken link among five members",
+    ({ members, blocked }) => {
+      members.push({ ...pick(members), name: "cp-4" }, { ...pick(members), name: "cp-5" });
+      blocked.push(["cp-2", "cp-3"]);
+    },
+    ["medium etcd-peer-links/cp-2/cp-3"],
+  ],
   ["two etcd members", ({ members }) => void members.pop(), ["high etcd-members"]],
   [
     "four etcd members",

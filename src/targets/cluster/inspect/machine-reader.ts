@@ -18,7 +18,7 @@ import { trafficReader } from "./traffic.ts";
 const CONTAINERS_MS = 10_000;
 const SERVICE_MS = 10_000;
 /** Overhead of an attempt, on top of the connect timeout. */
-const REACH_MARGIN_MS = 4000;
+export const REACH_MARGIN_MS = 4000;
 const NO_CLIENT = 3;
 
 /**
@@ -26,7 +26,7 @@ const NO_CLIENT = 3;
  * there is no client. Each attempt has an extra timeout, for clients that count whole seconds or
  * block on something else.
  */
-const REACH = readScript(import.meta.url, "reach.sh", { NO_CLIENT });
+export const REACH: string = readScript(import.meta.url, "reach.sh", { NO_CLIENT });
 
 /** The service that manages a machine's network. */
 export async function readNetworkService(

@@ -1,6 +1,7 @@
 import { counted, say } from "../../../../text/say.ts";
 import { capNames } from "../../../../util/cap-names.ts";
 import { defineRule } from "../../rule.ts";
+import type { Etcd } from "../../seen.ts";
 
 const MIN_MEMBERS = 3;
 
@@ -13,10 +14,7 @@ export const etcdMembers = defineRule({
   needs: ["etcd"],
   source: "https://etcd.io/docs/v3.6/faq/#why-an-odd-number-of-cluster-members",
   judge: ({ etcd }) => {
-    const voters = [
-      ...etcd.members.filter(({ said }) => said?.learner !== true && said?.unlisted !== true),
-      ...etcd.strays.filter(({ learner }) => !learner),
-    ].map(({ name }) => name);
+    const voters = listVoters(etcd);
     const count = voters.length;
     if (count >= MIN_MEMBERS && count % 2 === 1) return [];
     const severity = count >= MIN_MEMBERS ? "medium" : "high";
@@ -27,3 +25,10 @@ export const etcdMembers = defineRule({
     return [{ subject: "", severity, what, evidence: [capNames(voters)] }];
   },
 });
+
+export function listVoters({ members, strays }: Etcd): readonly string[] {
+  return [
+    ...members.filter(({ said }) => said?.learner !== true && said?.unlisted !== true),
+    ...strays.filter(({ learner }) => !learner),
+  ].map(({ name }) => name);
+}

@@ -1,0 +1,55 @@
+import { describeBrokenLink } from "../../../../core/etcd/links.ts";
+import { largestFollowing } from "../../../../core/etcd/partition.ts";
+import { quorumSize } from "../../../../core/kube/selector.ts";
+import { sentence } from "../../../../text/layout.ts";
+import { joinNames } from "../../../../text/lists.ts";
+import { say } from "../../../../text/say.ts";
+import { defineRule, type RuleFinding } from "../../rule.ts";
+import { listVoters } from "./members.ts";
+
+export const etcdLinks = defineRule({
+  id: "etcd-peer-links",
+  title: say`Every etcd member reaches every other member`,
+  why: say`etcd looks healthy as long as its leader reaches a quorum. If the other members can't reach each other, they can't elect a new leader when that one fails.`,
+  fix: say`Allow the peer port (usually 2380) between all members, in both directions. Check firewalls, security groups, routes and peer certificates.`,
+  severity: "high",
+  needs: ["etcd", "etcdLinks"],
+  source: "https://etcd.io/docs/v3.6/op-guide/failures/#network-partition",
+  judge: ({ etcd, etcdLinks: { working, broken, unread } }) => {
+    const voters = listVoters(etcd);
+    const pairs = broken.map(({ pair }) => pair);
+    const quorum = quorumSize(voters.length);
+    const vital = voters.filter((lost) => {
+      const left = voters.filter((name) => name !== lost);
+      return left.length >= quorum && largestFollowing(left, pairs).length < quorum;
+    });
+    const findings = broken.map((link): RuleFinding => {
+      const costsQuorum = vital.length > 0 && link.pair.every((name) => voters.includes(name));
+      return {
+        subject: link.pair.toSorted().join("/"),
+        what: sentence(describeBrokenLink(link)),
+        severity: costsQuorum ? "high" : "medium",
+        evidence: costsQuorum
+          ? vital.map((name) => say`etcd loses its quorum if ${name} fails`)
+          : [],
+      };
+    });
+    const tried = new Set([...working, ...pairs, ...unread].flat());
+    const all = [...etcd.members, ...etcd.strays].map(({ name }) => name);
+    const silent = all.length < 2 ? [] : all.filter((name) => !tried.has(name));
+    const names = joinNames([...new Set(unread.flat())]);
+    return [
+      ...findings,
+      ...(unread.length > 0
+        ? [
+            {
+              unchecked: say`could not test every link between ${names}: that needs SSH to their machines, because etcd's metrics can miss a cut for minutes`,
+            },
+          ]
+        : []),
+      ...(silent.length > 0
+        ? [{ unchecked: say`could not test the links of ${joinNames(silent)}` }]
+        : []),
+    ];
+  },
+});

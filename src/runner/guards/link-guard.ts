@@ -1,0 +1,107 @@
+// Counts quorum by links: refuses a fault that leaves enough members, but not enough that reach
+// each other.
+
+import { describeBrokenLink, type Links, surveyLinks } from "../../core/etcd/links.ts";
+import { areApart } from "../../core/etcd/partition.ts";
+import { votingMembers } from "../../core/etcd/voters.ts";
+import { quorumSize } from "../../core/kube/selector.ts";
+import type { Plan } from "../../core/plan.ts";
+import type { Playbook, Registry } from "../../core/playbook.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { joinNames } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
+import type { GuardFinding } from "./finding.ts";
+import { type Fault, findServed, listOverlaps, withoutDrains } from "./outages.ts";
+
+interface Guarded {
+  readonly playbook: Pick<Playbook, "guards">;
+  readonly target: Pick<Target, "readPeers">;
+}
+
+export function checkPlanLinks(
+  guarded: Guarded,
+  registry: Registry,
+  plan: Plan,
+  view: ClusterView,
+  signal: AbortSignal,
+): Promise<readonly GuardFinding[]> {
+  return checkLinks(guarded, listOverlaps(withoutDrains(registry, plan)), view, signal);
+}
+
+/** `overlaps` holds the faults that are in together. No finding if none of them touches etcd. */
+export async function checkLinks(
+  { playbook, target: { readPeers } }: Guarded,
+  overlaps: readonly (readonly Fault[])[],
+  view: ClusterView,
+  signal: AbortSignal,
+): Promise<readonly GuardFinding[]> {
+  const voters = votingMembers(view).all;
+  const risky = overlaps.filter((faults) => faults.some((each) => touchesMembers(each, voters)));
+  if (readPeers === undefined || voters.length < 2 || risky.length === 0) return [];
+  const links = await surveyLinks(readPeers, view, signal);
+  const loss = risky
+    .flatMap(expandTurns)
+    .map((faults) => describeQuorumLoss(faults, view, links))
+    .find((each) => each !== null);
+  const { allowQuorumLoss } = playbook.guards;
+  const advice = allowQuorumLoss
+    ? say`the playbook allows quorum loss`
+    : say`repair the link first, or set spec.guards.allowQuorumLoss: true to lose quorum on purpose`;
+  const [first = say`no two etcd members answer, so their links were not checked`, ...others] = [
+    ...describeLinks(links),
+    ...(loss === undefined ? [] : [loss, advice]),
+  ];
+  return [
+    {
+      guard: "etcd links",
+      ok: loss === undefined || allowQuorumLoss,
+      ...recordField("detail", joinClauses(first, ...others)),
+    },
+  ];
+}
+
+function touchesMembers(
+  { victims, membersApart = [] }: Fault,
+  members: readonly string[],
+): boolean {
+  return membersApart.length > 0 || victims.some((name) => members.includes(name));
+}
+
+/** A fault that takes members down in turn is one fault for each of them. */
+function expandTurns(faults: readonly Fault[]): readonly (readonly Fault[])[] {
+  const turns = faults.at(-1)?.membersInTurn ?? [];
+  return [faults, ...turns.map((name) => [...faults.slice(0, -1), { victims: [name] }])];
+}
+
+/** Null if a quorum is left, or if it is lost with working links too, which another guard judges. */
+function describeQuorumLoss(
+  faults: readonly Fault[],
+  view: ClusterView,
+  links: Links,
+): Message | null {
+  const { all: voters, up } = votingMembers(view);
+  const down = voters.filter((name) => !up.includes(name));
+  const quorum = quorumSize(voters.length);
+  const pairs = links.broken.map(({ pair }) => pair);
+  const behind = voters.filter((name) => areApart(pairs, view.leader ?? "", name));
+  if (findServed(faults, voters, down).length < quorum) return null;
+  if (findServed(faults, voters, down, { pairs, behind }).length >= quorum) return null;
+  const needed = say`a quorum (${quorum} of ${voters.length})`;
+  const victims = voters.filter((name) => faults.some((each) => each.victims.includes(name)));
+  return faults.some(({ membersApart = [] }) => membersApart.length > 0)
+    ? say`with the drill's own cut, no member could lead ${needed}`
+    : say`without ${joinNames(victims)}, no member could lead ${needed}`;
+}
+
+function describeLinks({ working, broken, unread }: Links): readonly Message[] {
+  const names = joinNames([...new Set(unread.flat())]);
+  return [
+    ...broken.map(describeBrokenLink),
+    ...(broken.length + unread.length === 0 && working.length > 0
+      ? [say`${joinNames([...new Set(working.flat())])} reach each other's peer port`]
+      : []),
+    ...(unread.length > 0 ? [say`could not test every link between ${names}`] : []),
+  ];
+}
