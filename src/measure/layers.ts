@@ -2,7 +2,7 @@
 // application wherever that was probed.
 
 import { isDataLedgerProbe } from "../core/data/data-ledger.ts";
-import { isEtcdProbe, probeTraits } from "../core/probe-traits.ts";
+import { isEtcdProbe, isReplicasProbe, probeTraits } from "../core/probe-traits.ts";
 import { isApplicationProbe } from "../core/records/customers.ts";
 import type { MeasuredSubject } from "../core/records/record.ts";
 import { counted, say, type Text } from "../text/say.ts";
@@ -109,6 +109,7 @@ export function apiDetours(evidence: Evidence): readonly Text[] {
   return [...evidence.timelines.values()].flatMap((timeline) => {
     const failed = failuresWithApi(timeline, evidence);
     const { probe, type, lostToApi } = timeline.series;
+    if (isReplicasProbe(type)) return [];
     if (lostToApi !== undefined)
       return say`Probe "${probe}" goes through the API, so it was not sampled while the API was down (${counted(lostToApi, "request")}). Use a "service" probe to measure from inside the cluster.`;
     if (failed === 0) return [];

@@ -43,9 +43,7 @@ export interface Series {
   readonly isRetired?: true;
   /** Maximum error of the times, if another clock took them. */
   readonly clockErrorMs?: number;
-  /**
-   * Failed samples counted as not sampled, because they were routed through an API that was down.
-   */
+  /** Failed samples counted as not sampled, because they needed an API that did not answer. */
   readonly lostToApi?: number;
   /** Journal number of the first sample, for rows that take turns and are aligned by number. */
   readonly firstSample?: number;

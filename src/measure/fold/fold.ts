@@ -34,6 +34,7 @@ import { type Evidence, pickTimelines } from "../recovery.ts";
 import { restoredAge } from "../restored-age.ts";
 import { lossCaveats } from "../rpo.ts";
 import { runnerTimelines } from "../samples/trusted-series.ts";
+import { describeUnreadPods } from "../samples/unread-pods.ts";
 import { voidIfStarved } from "../starvation.ts";
 import { lostTime } from "../timeline.ts";
 import { listCaveats, unconfirmedRecoveries } from "./caveats.ts";
@@ -301,6 +302,7 @@ function gatherFindings(
     remarks: [
       ...listFindings(collected, "met"),
       ...apiDetours(evidence),
+      ...describeUnreadPods(evidence),
       ...reachRemarks(collected, evidence),
       ...unconfirmedRecoveries(evidence),
       ...lifelineReasons(evidence),
@@ -314,6 +316,7 @@ function gatherFindings(
     warnings: [
       ...weakened,
       ...unwatched,
+      ...describeUnreadPods(evidence),
       ...lifelineReasons(evidence),
       ...unconfirmedRecoveries(evidence),
     ],

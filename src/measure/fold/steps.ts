@@ -15,6 +15,7 @@ import { boundWindows } from "../objectives.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "../recovery.ts";
 import { discardApiFailures, findApiOutages } from "../samples/api-detour.ts";
 import { trustedSeries } from "../samples/trusted-series.ts";
+import { discardUnreadPods } from "../samples/unread-pods.ts";
 import { anySeries, type Series } from "../series.ts";
 import { makeTimeline, type Timeline } from "../timeline.ts";
 import type { Collected, StepFacts } from "./collect.ts";
@@ -33,7 +34,11 @@ export function measureRun(collected: Collected): MeasuredRun {
   const rows: Timeline[] = [];
   const windows = faultWindows(collected);
   const trusted = collected.series.map((series) =>
-    trustedSeries(discardRelayed(series, collected), collected, windows),
+    trustedSeries(
+      discardUnreadPods(discardRelayed(series, collected), collected.run.rules),
+      collected,
+      windows,
+    ),
   );
   const byProbe = new Map(
     [...groupBy(trusted, ({ probe }) => probe)].map(([probe, own]) => [

@@ -6,6 +6,7 @@ import { isSampledElsewhere } from "../../core/records/customers.ts";
 import type { ProbeRow, RunEvent, Sample } from "../../core/records/event.ts";
 import { type LiveOutages, liveOutages } from "../../measure/fold/live-outages.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
+import { isUnreadStatus } from "../../measure/samples/unread-pods.ts";
 import { outageThresholdMs } from "../../measure/threshold.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -150,7 +151,7 @@ function addSample(live: ProbeState, probeRow: ProbeRow, [n, code, latencyMs]: S
   const cell = live.cells.get(at) ?? { ok: 0, bad: 0, untilMs: 0 };
   live.cells.set(at, cell);
   cell.untilMs = Math.max(cell.untilMs, dueMs + everyMs * oneIn);
-  if (code === SAMPLE.notSampled) {
+  if (code === SAMPLE.notSampled || isUnreadStatus(probeRow.type, code)) {
     live.skippedMs = Math.max(live.skippedMs, dueMs);
     return;
   }
