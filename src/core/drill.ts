@@ -8,6 +8,7 @@ import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
 import type { NodeFault } from "./planning/node-fault.ts";
 import type { ProbeSpec } from "./probe.ts";
+import type { NodeData } from "./records/node-data.ts";
 import type { FromMessage } from "./records/recorded.ts";
 import type { SiteEffect } from "./records/site-effect.ts";
 import type { DoseKind } from "./rise.ts";
@@ -125,6 +126,8 @@ export interface StepPlan {
    * may only read that one.
    */
   readonly podsDown?: { readonly pods: readonly string[]; readonly namespace?: string };
+  /** Data that the pods it moves leave on their node. */
+  readonly nodeData?: NodeData;
   /**
    * Predictions from the current state, one sentence each, such as a budget that allows no
    * disruption.

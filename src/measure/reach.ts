@@ -1,6 +1,11 @@
 // Reports the workloads that a run's faults hit, and the objectives that they never tested.
 
 import { REPLICAS_PROBE, SERVICE_PROBE } from "../core/records/customers.ts";
+import {
+  describeLeftData,
+  describeUncheckedData,
+  NODE_DATA_ADVICE,
+} from "../core/records/node-data.ts";
 import { describeLost, type LostWorkload, type Reach } from "../core/records/reach.ts";
 import type { ObjectiveResult, RunRecord } from "../core/records/record.ts";
 import { hasRule } from "../core/records/rules.ts";
@@ -14,7 +19,7 @@ import { type Evidence, type FaultWindow, pickTimelines } from "./recovery.ts";
 
 const MAX_NAMES = 15;
 
-function findReach({ steps }: Collected, { stepId }: FaultWindow): Reach | undefined {
+export function findReach({ steps }: Collected, { stepId }: FaultWindow): Reach | undefined {
   return steps.find(({ id }) => id === stepId)?.intent?.reach;
 }
 
@@ -85,7 +90,10 @@ export function requireWatchedPods(
   };
 }
 
-/** Headline caveats: lost DNS, and faults that missed all watched workloads or the team's pods. */
+/**
+ * Headline caveats: lost DNS, data left on a node, and faults that missed all watched workloads or
+ * the team's pods.
+ */
 export function reachCaveats(
   collected: Collected,
   evidence: Evidence,
@@ -93,11 +101,16 @@ export function reachCaveats(
 ): readonly Text[] {
   const isJudged = objectives.some(({ verdict }) => verdict === "inconclusive");
   return evidence.windows.flatMap((window) => {
-    const { teamElsewhere } = findReach(collected, window) ?? {};
+    const { teamElsewhere, nodeData } = findReach(collected, window) ?? {};
     const isMiss = !isJudged && missesAllWatched(collected, window);
 
     return [
       ...describeDnsLoss(collected, window),
+      ...(nodeData === undefined
+        ? []
+        : [describeLeftData(nodeData), describeUncheckedData(nodeData)].flatMap(
+            (text) => text ?? [],
+          )),
       ...(teamElsewhere === undefined || missesAllWatched(collected, window)
         ? []
         : [describeIdleDrain(window.stepName, teamElsewhere)]),
@@ -159,6 +172,15 @@ export function proposeSpreading({
         ] as const,
       ];
     });
+  });
+}
+
+/** Findings for an exercise, one for each drain that left data behind. */
+export function proposeMovingData({ steps }: RunRecord): readonly (readonly ["medium", Text])[] {
+  return steps.flatMap(({ reach, faultAtMs }) => {
+    const left = reach?.nodeData && describeLeftData(reach.nodeData);
+    if (left == null || faultAtMs === null) return [];
+    return [["medium", say`${left} ${NODE_DATA_ADVICE}{@sentences}`] as const];
   });
 }
 

@@ -1,4 +1,4 @@
-import type { KubeObject, LabelSelector } from "../kube/objects.ts";
+import type { KubeObject, LabelSelector, Volume } from "../kube/objects.ts";
 
 export interface PersistentVolume extends KubeObject {
   readonly spec?: {
@@ -7,6 +7,8 @@ export interface PersistentVolume extends KubeObject {
       readonly name?: string;
       readonly uid?: string;
     };
+    readonly hostPath?: Volume["hostPath"];
+    readonly local?: { readonly path: string };
     readonly persistentVolumeReclaimPolicy?: "Retain" | "Delete" | "Recycle";
     /** Nodes that match any of the terms can attach it; all nodes if absent. */
     readonly nodeAffinity?: {

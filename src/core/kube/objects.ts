@@ -236,6 +236,8 @@ export interface Container {
     readonly valueFrom?: object;
   }[];
   readonly envFrom?: readonly object[];
+  readonly volumeMounts?: readonly { readonly name: string; readonly readOnly?: boolean }[];
+  readonly volumeDevices?: readonly { readonly name: string }[];
   readonly readinessProbe?: ContainerProbe;
   readonly livenessProbe?: ContainerProbe;
   readonly startupProbe?: ContainerProbe;
@@ -271,6 +273,13 @@ export interface ContainerStatus {
   readonly lastState?: ContainerStatus["state"];
 }
 
+export interface Volume {
+  readonly name: string;
+  readonly emptyDir?: unknown;
+  readonly hostPath?: { readonly path: string; readonly type?: string };
+  readonly persistentVolumeClaim?: { readonly claimName: string; readonly readOnly?: boolean };
+}
+
 export interface Pod extends KubeObject {
   readonly spec?: {
     readonly nodeName?: string;
@@ -280,11 +289,7 @@ export interface Pod extends KubeObject {
     readonly terminationGracePeriodSeconds?: number;
     readonly initContainers?: readonly Container[];
     readonly containers?: readonly Container[];
-    readonly volumes?: readonly {
-      readonly name: string;
-      readonly emptyDir?: unknown;
-      readonly persistentVolumeClaim?: { readonly claimName: string };
-    }[];
+    readonly volumes?: readonly Volume[];
     readonly tolerations?: readonly Toleration[];
   };
   readonly status?: {

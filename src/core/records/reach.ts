@@ -7,6 +7,7 @@ import { isMirrorPod, isPodHealthy, type Pod } from "../kube/objects.ts";
 import { findController, podOwnerName } from "../kube/pod-owner.ts";
 import { isSystemNamespace } from "../kube/workload-status.ts";
 import type { ProbeSpec } from "../probe.ts";
+import type { NodeData } from "./node-data.ts";
 
 export type LostWorkload = {
   /** "shop/cart" */
@@ -38,6 +39,8 @@ export type Reach = {
   readonly hitsControlPlane?: true;
   /** The pods could not be listed, so nothing above is known. */
   readonly isUnread?: true;
+  /** Set if a drain moves pods that write to their node's disk. From 0.7 on. */
+  readonly nodeData?: NodeData;
 };
 
 const OWN_LABEL_PREFIX = RUN_LABEL.slice(0, RUN_LABEL.indexOf("/") + 1);

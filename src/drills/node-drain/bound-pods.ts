@@ -27,7 +27,8 @@ function listClaims({ metadata, spec }: Pod): readonly string[] {
   );
 }
 
-function claimName(volume: KubeObject): string {
+/** "namespace/name" of the claim that a volume is bound to. */
+export function claimName(volume: KubeObject): string {
   return ["namespace", "name"]
     .map((key) => String(getPath(volume, "spec", "claimRef", key)))
     .join("/");

@@ -110,7 +110,8 @@ export const nodeDrain = defineDrill({
         purpose: say`notice a webhook that blocks its own pods`,
         optional: true as const,
       })),
-      ...(workloads === undefined ? [] : [...READ_APPLICATION, LIST_VOLUMES]),
+      ...(workloads === undefined ? [] : READ_APPLICATION),
+      LIST_VOLUMES,
       ...opPermissions({ op: "kube.cordon", node }),
       ...opPermissions({ op: "kube.drain", node, disableEviction }),
     ];
@@ -134,6 +135,7 @@ export const nodeDrain = defineDrill({
       tag,
       staying = [],
       bound = [],
+      nodeData,
     },
     params,
   ) => {
@@ -165,6 +167,7 @@ export const nodeDrain = defineDrill({
       membersDown: [],
       nodesDown: [node],
       podsDown: { pods: unguarded },
+      ...(nodeData && { nodeData }),
       notes: [
         ...budgets.map(({ says }) => says),
         ...losses,

@@ -8,6 +8,7 @@ import { podLosses } from "../shared/kube/pod-losses.ts";
 import { findBoundPods } from "./bound-pods.ts";
 import { findUnguarded, forecast } from "./budgets.ts";
 import { chooseNode } from "./choose.ts";
+import { findNodeData } from "./node-data.ts";
 import { findSparedPods, findWaitingPods } from "./staying-pods.ts";
 
 interface DrainParams extends DrainConsent {
@@ -54,6 +55,11 @@ export async function prepareDrain(context: ReadContext, params: DrainParams) {
   const staying = [...spared.filter((each) => each.node === name), ...waiting].map(
     ({ pod, why }): StayingPod => ({ pod, why }),
   );
+  const nodeData = await findNodeData(
+    kube,
+    { node: name, pods: evict, ignoresClaims: isStandIn },
+    signal,
+  );
   return {
     node: name,
     cordonedBefore,
@@ -66,6 +72,7 @@ export async function prepareDrain(context: ReadContext, params: DrainParams) {
       staying,
       bound: evict.map(objectName).filter((pod) => bound.includes(pod)),
     }),
+    ...(nodeData && { nodeData }),
     stranded,
     unguarded: findUnguarded(evict, enforced),
     losses: podLosses(evict),

@@ -1,6 +1,7 @@
 // Turns all that a run found into ranked findings. It changes no verdict.
 
 import { type Finding, rankFindings } from "../../core/records/finding.ts";
+import { describeLeftData, NODE_DATA_ADVICE } from "../../core/records/node-data.ts";
 import type { ObjectiveResult, StepResult } from "../../core/records/record.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -10,7 +11,7 @@ import { faultText } from "../fold/fault-text.ts";
 import { busyReasons, type Closing, type Ending } from "../fold/outcome.ts";
 import { heartbeatCaveats } from "../harms/node-leases.ts";
 import { podsReached } from "../pods-reached.ts";
-import { describeDnsLoss } from "../reach.ts";
+import { describeDnsLoss, findReach } from "../reach.ts";
 import type { Evidence } from "../recovery.ts";
 import { changeReasons } from "./changes.ts";
 import { type Draft, mergeDrafts, WEIGHT } from "./draft.ts";
@@ -43,6 +44,7 @@ export function listRunFindings(run: JudgedRun): readonly Finding<Text>[] {
     ...harmDrafts(run.harms, collected),
     ...goodNews(run),
     ...podRouteDrafts(run),
+    ...nodeDataDrafts(run),
     ...dnsDrafts(run),
     ...shortHoldDrafts(run),
     ...changeDrafts(run),
@@ -126,6 +128,20 @@ function changeDrafts({ collected, ending }: JudgedRun): readonly Draft[] {
     cause: what,
     verdict: null,
   }));
+}
+
+function nodeDataDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {
+  return evidence.windows
+    .flatMap((window) => findReach(collected, window)?.nodeData ?? [])
+    .flatMap((data) => describeLeftData(data) ?? [])
+    .map((what) => ({
+      kind: "caveat",
+      subject: say`Note`,
+      what,
+      verdict: null,
+      isAlwaysShown: true,
+      advice: NODE_DATA_ADVICE,
+    }));
 }
 
 function dnsDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {

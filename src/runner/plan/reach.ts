@@ -6,6 +6,7 @@ import { isPodHealthy, objectName, type Pod } from "../../core/kube/objects.ts";
 import { podOwnerName } from "../../core/kube/pod-owner.ts";
 import { patientKube } from "../../core/patient-kube.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
+import { describeWriter, type NodeData } from "../../core/records/node-data.ts";
 import {
   describeLost,
   isDnsPod,
@@ -18,6 +19,7 @@ import {
   watchingProbes,
 } from "../../core/records/reach.ts";
 import type { Target } from "../../core/target/target.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { messageText } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 
@@ -29,7 +31,7 @@ const LIST_WITHIN_MS = 15_000;
 
 type Fault = Pick<
   StepPlan,
-  "membersDown" | "componentsDown" | "nodesDown" | "nodesState" | "podsDown"
+  "membersDown" | "componentsDown" | "nodesDown" | "nodesState" | "podsDown" | "nodeData"
 >;
 
 /** Undefined where the step takes no pods. */
@@ -42,22 +44,20 @@ export async function readReach(
   const takesNodes = fault.nodesState !== undefined && (fault.nodesDown ?? []).length > 0;
   if (kube === null || (!takesNodes && fault.podsDown === undefined)) return undefined;
   const { namespace } = fault.podsDown ?? {};
+  const left = fault.nodeData && { nodeData: fault.nodeData };
   try {
     const query = {
       cached: true,
       deadlineMs: LIST_WITHIN_MS,
       ...(namespace !== undefined && { namespace }),
     };
-    return findReach(
-      (await patientKube(kube).list<Pod>("pods", query, signal)).items,
-      probes,
-      fault,
-    );
+    const { items } = await patientKube(kube).list<Pod>("pods", query, signal);
+    return { ...findReach(items, probes, fault), ...left };
   } catch (error) {
     signal.throwIfAborted();
     // Roles printed by earlier versions may not allow this list, and their drills have to keep
     // running.
-    if (error instanceof FiredrillError) return { lost: [], isUnread: true };
+    if (error instanceof FiredrillError) return { lost: [], isUnread: true, ...left };
     throw error;
   }
 }
@@ -129,8 +129,9 @@ function findLost(pods: readonly Pod[], isTaken: (pod: Pod) => boolean): readonl
 /** Describes the reach as notes for a plan. */
 export function describeReach(reach: Reach | undefined): readonly string[] {
   if (reach === undefined) return [];
+  const left = reach.nodeData === undefined ? [] : describeNodeData(reach.nodeData);
   if (reach.isUnread === true)
-    return ["could not list pods, so the workloads that this hits are unknown"];
+    return ["could not list pods, so the workloads that this hits are unknown", ...left];
   const { lost, moreLost = 0, missedProbes = [], watchedNodes = [], teamElsewhere } = reach;
   const names = lost.slice(0, MAX_PLAN_NAMES).map((each) => messageText(describeLost(each)));
   const more = lost.length + moreLost - names.length;
@@ -146,5 +147,20 @@ export function describeReach(reach: Reach | undefined): readonly string[] {
     ...(teamElsewhere === undefined || missedProbes.length > 0
       ? []
       : [`evicts NO POD of your applications${elsewhere(teamElsewhere)}`]),
+    ...left,
+  ];
+}
+
+/** One line for each pod, because a plan cuts long lines off. */
+function describeNodeData({ writers, unchecked = [] }: NodeData): readonly string[] {
+  const more = writers.length - MAX_PLAN_NAMES;
+  return [
+    ...writers
+      .slice(0, MAX_PLAN_NAMES)
+      .map((each) => `LEAVES DATA on the node's disk: ${messageText(describeWriter(each))}`),
+    ...(more > 0 ? [`and ${more} more like these`] : []),
+    ...(unchecked.length === 0
+      ? []
+      : [`could not list volumes, so may leave data of ${messageText(abbreviateList(unchecked))}`]),
   ];
 }

@@ -2,7 +2,7 @@
 
 import { type Proposal, SEVERITIES } from "../../../core/records/proposal.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
-import { proposeSpreading } from "../../../measure/reach.ts";
+import { proposeMovingData, proposeSpreading } from "../../../measure/reach.ts";
 import { sentence } from "../../../text/layout.ts";
 import { joinNames } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
@@ -42,6 +42,7 @@ export function proposeFindings(
       ...fixes,
       ...findProblems(run),
       ...proposeSpreading(run),
+      ...proposeMovingData(run),
       ...findSlowRecoveries(drill, run),
     ].map(([severity, what]) => ({
       severity,
