@@ -6,6 +6,7 @@ import { abbreviateList } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
 import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { type ComponentFingerprint, proveGone, readComponents } from "../shared/components.ts";
+import { requireOwnKubelet } from "../shared/node-loss.ts";
 import {
   NOTICED_WITHIN_MS,
   type NodeReadiness,
@@ -56,7 +57,8 @@ export const kubeletStop = defineDrill({
   proves: "state",
   effectWithinMs: NOTICED_WITHIN_MS,
   prepare: async (context, params) => {
-    const { node, kubelet } = await pickNode(context, params.node);
+    const { node, kubelet, view } = await pickNode(context, params.node);
+    requireOwnKubelet({ target: context.target, view, nodes: [node] }, false);
     return { node, kubelet };
   },
   plan: ({ node, kubelet }, { how }) => ({

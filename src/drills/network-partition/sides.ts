@@ -74,7 +74,11 @@ export function pickSides(
   throw createError(
     "NOTHING_PICKED",
     say`"${from}" matches no machine other than ${isolated.join(", ")}`,
-    say`use "control-planes", "one-control-plane", "all", or the name of another running node`,
+    controlPlanes.length > 0
+      ? say`use "control-planes", "one-control-plane", "all", or the name of another running node`
+      : others.length > 0 || view.hiddenApi !== undefined
+        ? say`set "from" to "all"`
+        : say`isolate fewer machines, so that another one is left`,
   );
 }
 

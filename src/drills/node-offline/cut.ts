@@ -4,11 +4,11 @@
 import type { ReadContext, StepPlan } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
 import { HIDDEN_CONTROL_PLANE } from "../../core/kube/node-pods.ts";
-import { type ClusterView, membersOn } from "../../core/target/view.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 import { abbreviateList } from "../../text/lists.ts";
-import { say } from "../../text/say.ts";
+import { type Message, say } from "../../text/say.ts";
 import { type Entrances, readEntrances, warnOfBalancers } from "../shared/kube/balancers.ts";
-import { findNodeMachine } from "../shared/nodes.ts";
+import { isWorker, listWorkers } from "../shared/node-loss.ts";
 
 type Cut = {
   readonly tag: string;
@@ -21,15 +21,12 @@ export async function prepareCut(
   view: ClusterView,
   nodes: readonly string[],
 ): Promise<Cut> {
-  const unfit = nodes.filter(
-    (node) =>
-      findNodeMachine(view, node)?.controlPlane !== false || membersOn(view, node).length > 0,
-  );
+  const unfit = nodes.filter((node) => !isWorker(view, node));
   if (unfit.length > 0) {
     throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`"how: cut" works only on workers that have their own machine, not on ${abbreviateList(unfit, 5)}`,
-      say`exclude control plane nodes by adding "!node-role.kubernetes.io/control-plane" to the selector, or use the "network-partition" drill`,
+      adviseWithoutCut(view),
     );
   }
   const others = (view.machines ?? [])
@@ -40,6 +37,14 @@ export async function prepareCut(
     entrances: await readEntrances(context, true),
     peers: view.hiddenApi === undefined ? others : [HIDDEN_CONTROL_PLANE, ...others],
   };
+}
+
+function adviseWithoutCut(view: ClusterView): Message {
+  if (listWorkers(view).length > 0)
+    return say`choose a worker, or exclude control plane nodes by adding "!node-role.kubernetes.io/control-plane" to the selector`;
+  return (view.machines ?? []).length > 1
+    ? say`use the "network-partition" drill, because this cluster has no such worker`
+    : say`add a worker to the cluster`;
 }
 
 export function planCut(

@@ -26,6 +26,7 @@ import {
 import { podLosses } from "../shared/kube/pod-losses.ts";
 import { nodesWithRules } from "../shared/leaks.ts";
 import { dataLedgerNode, READ_DATA_LEDGER_NODE } from "../shared/ledger-node.ts";
+import { requireOwnKubelet, requirePowerControl } from "../shared/node-loss.ts";
 import {
   NOTICED_WITHIN_MS,
   type NodeReadiness,
@@ -41,7 +42,6 @@ import {
   pickNode,
   pickNodes,
   refuseSecondOff,
-  requirePowerControl,
   waitForAllRecovery,
 } from "../shared/nodes.ts";
 import { provePower, switchOff } from "../shared/power.ts";
@@ -129,7 +129,6 @@ export const nodeOffline = defineDrill({
   prepare: async (context, { node, selector, how }) => {
     const losesPower = how === "poweroff" || how === "unplug";
     const isWholeMachine = how === "freeze" || losesPower;
-    if (isWholeMachine) requirePowerControl(context, how);
     if (selector !== undefined && node !== "one") {
       throw createError(
         "PLAYBOOK_INVALID",
@@ -142,6 +141,9 @@ export const nodeOffline = defineDrill({
         ? await pickOneNode(context, node)
         : await pickNodes(context, selector);
     const nodes = lost.map((each) => each.node);
+    const picked = { target: context.target, view, nodes };
+    if (isWholeMachine) requirePowerControl(picked, how);
+    if (how === "kill" || how === "pause") requireOwnKubelet(picked, true);
     if (losesPower) refuseSecondOff(view, ...nodes);
     const machines = isWholeMachine ? nodesInventory(view, nodes) : null;
     const cut = how === "cut" ? await prepareCut(context, view, nodes) : null;

@@ -6,8 +6,9 @@ import { findController } from "../../core/kube/pod-owner.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { isProbingPod } from "../../core/records/customers.ts";
 import { recordField } from "../../core/records/recorded.ts";
+import type { Capability } from "../../core/target/target.ts";
 import { abbreviateList } from "../../text/lists.ts";
-import { say } from "../../text/say.ts";
+import { type Message, say } from "../../text/say.ts";
 import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import { podLosses } from "../shared/kube/pod-losses.ts";
@@ -68,7 +69,7 @@ export const podKill = defineDrill({
     const items = (
       await requireKube(context).list<Pod>("pods", query, context.signal)
     ).items.filter((pod) => !isProbingPod(pod));
-    refuseMirrors(items);
+    refuseMirrors(items, context);
     const live = items.filter(
       ({ metadata, status }) =>
         metadata.deletionTimestamp === undefined &&
@@ -137,14 +138,21 @@ export const podKill = defineDrill({
 });
 
 /** Deleting a static pod's mirror stops no process, and the kubelet just recreates it. */
-function refuseMirrors(pods: readonly Pod[]): void {
+function refuseMirrors(pods: readonly Pod[], { target }: ReadContext): void {
   const mirrors = pods.filter(isMirrorPod).map(objectName);
   if (mirrors.length === 0) return;
   throw createError(
     "GUARD_REFUSED",
     say`the selector matches static pods, which keep running when deleted through the API: ${abbreviateList(mirrors, 5)}`,
-    say`to stop a static pod, use the "apiserver-kill" or "etcd-member-stop" drill, which removes the pod's manifest, or the "container-kill" drill, which kills the pod's process`,
+    adviseOnStaticPods(target.capabilities),
   );
+}
+
+function adviseOnStaticPods(capabilities: ReadonlySet<Capability>): Message {
+  if (!capabilities.has("container")) return say`narrow the selector, so that it leaves them out`;
+  return capabilities.has("kubeProcess") && capabilities.has("etcdProcess")
+    ? say`to stop a static pod, use the "apiserver-kill" or "etcd-member-stop" drill, which removes the pod's manifest, or the "container-kill" drill, which kills the pod's process`
+    : say`use the "container-kill" drill, which kills the pod's process`;
 }
 
 function refuseUnmanaged(pods: readonly Pod[]): void {

@@ -245,22 +245,6 @@ export function refuseSecondOff(view: ClusterView, ...going: readonly string[]):
   );
 }
 
-/** Throws if the target can't freeze or power off machines, as `how` requires. */
-export function requirePowerControl({ target }: ReadContext, how: string): void {
-  if (how === "freeze" && !target.capabilities.has("nodeFreeze"))
-    throw createError(
-      "TARGET_LACKS_CAPABILITY",
-      say`only the nodes of a kind target can be frozen`,
-      say`set "how" to "poweroff", or to "pause" to freeze only the kubelet`,
-    );
-  if (target.capabilities.has("nodePower")) return;
-  throw createError(
-    "TARGET_LACKS_CAPABILITY",
-    say`"how: ${how}" needs to power machines off, which the ${target.type} target can't do`,
-    say`set "how" to "kill" or "pause"; both affect only the kubelet`,
-  );
-}
-
 function isNodeRole(wanted: string): boolean {
   return wanted === "one" || wanted === "one-control-plane" || wanted === "etcd-leader";
 }

@@ -19,7 +19,7 @@ export interface Candidate {
 
 /** The backups first, then faults from the mildest up. */
 export function listCandidates(
-  { environment, kube }: Pick<Target, "environment" | "kube">,
+  { environment, kube, capabilities }: Pick<Target, "environment" | "kube" | "capabilities">,
   backups: string | undefined,
 ): readonly Candidate[] {
   const isProduction = environment === "production";
@@ -53,10 +53,16 @@ export function listCandidates(
       ...essential("etcd/leader-stop"),
       assumption: say`Writes continue while an etcd member is stopped.`,
     },
-    {
-      ...essential("kubernetes/apiserver-crash"),
-      assumption: say`The load balancer routes around a dead API server.`,
-    },
+    // On k3s and RKE2, an API server only fails together with the rest of its server.
+    capabilities.has("server") && !capabilities.has("kubeProcess")
+      ? {
+          ...essential("kubernetes/server-crash"),
+          assumption: say`The other servers take over when a control plane server crashes.`,
+        }
+      : {
+          ...essential("kubernetes/apiserver-crash"),
+          assumption: say`The load balancer routes around a dead API server.`,
+        },
     {
       shipped: "static-pods/etcd-leader-crash",
       assumption: say`No acknowledged write is lost when the etcd leader dies.`,

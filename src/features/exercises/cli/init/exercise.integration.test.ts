@@ -57,6 +57,18 @@ test.each(["staging", "production"] as const)(
   },
 );
 
+test("where an API server can't fail alone, its server's crash takes its place", async () => {
+  const { io } = captureIo(folder());
+  const target = memoryTarget({
+    kubernetes: "kubeadm",
+    environment: "staging",
+    lacks: ["kubeProcess"],
+  });
+  const suite = (await draftExercise(io, target, ".", ENGLISH)).files.at(-1)?.text;
+  expect(suite).toContain("server-lost.yaml");
+  expect(suite).not.toContain("apiserver-crash");
+});
+
 test("if no drill can run, each reason is printed", async () => {
   const { io, ran } = captureIo(folder());
   const target = memoryTarget({ members: 1 });
