@@ -56,7 +56,11 @@ export function findMeasurer(
   const isOnly = (layer: Layer): boolean => layers.size === 1 && layers.has(layer);
   const application = applicationTimelines(evidence);
   if (isOnly("replicas")) return { ...named, subject: "replicas" };
-  if (isOnly("api") && leavesOutFailingApi(timelines, window, evidence))
+  if (
+    isOnly("api") &&
+    (leavesOutFailingApi(timelines, window, evidence) ||
+      leavesOutSlowerApi(probes, window, evidence))
+  )
     return { ...named, subject: "probes" };
   if (application.length > 0 || layerTimelines(evidence, "replicas").length > 0) {
     if (isOnly("api")) return { ...named, subject: "api" };
@@ -71,10 +75,7 @@ export function findMeasurer(
   const isBelowApi =
     timelines.every(({ series }) => isEtcdProbe(series.type)) &&
     layerTimelines(evidence, "api").length > 0;
-  const isPartOfApi = isOnly("api") && leavesOutSlowerApi(probes, window, evidence);
-  return isBelowApi ||
-    isPartOfApi ||
-    interrupted.some((each) => failuresWithApi(each, evidence) > 0)
+  return isBelowApi || interrupted.some((each) => failuresWithApi(each, evidence) > 0)
     ? { ...named, subject: "probes" }
     : named;
 }

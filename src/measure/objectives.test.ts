@@ -103,7 +103,12 @@ describe("an RTO", () => {
     ],
     [
       "replicas",
-      { rows: probeRows({ "workload-ready": down(10_000, 11_000) }) },
+      {
+        rows: probeRows({
+          "workload-ready": (dueMs) =>
+            dueMs >= 10_000 && dueMs < 11_000 ? { code: "other", afterMs: 2 } : 2,
+        }),
+      },
       "Replicas recovered",
     ],
   ])("says what it saw: %s", (_name, options, because) => {

@@ -1,6 +1,7 @@
 // The default drain goes where the team's pods are, and says so if it moved none.
 import { expect, test } from "vitest";
 import type { Pod } from "../../src/core/kube/objects.ts";
+import { proposeMovingData } from "../../src/measure/reach.ts";
 import { planDigest } from "../../src/runner/plan/digest.ts";
 import { asV1 } from "../../src/runner/plan/digest-v1.ts";
 import { makePlan, makeRunPlan } from "../../src/runner/plan/plan.ts";
@@ -10,6 +11,7 @@ import { printedRun } from "../support/printed-run.ts";
 import { drill, listEvents } from "./drill.ts";
 import { NEVER } from "./model/timers.ts";
 import { loadShipped, registry } from "./playbooks.ts";
+import { HOST_PATH } from "./weaknesses.ts";
 
 /** w-1 has the most pods, and w-2 most of the team's. */
 function lopsidedTarget(volumes: NonNullable<NonNullable<Pod["spec"]>["volumes"]> = []) {
@@ -73,4 +75,19 @@ test.each([true, false])("with applications: %s, the result tells if none was hi
   expect(JSON.stringify(listEvents({ events }, "plan.resolved")).includes("evicts NO POD")).toBe(
     !has,
   );
+});
+
+test("data left on the node is in the plan and the result, but not in the digest", async () => {
+  const { events, outcome } = await drill("workloads/node-drain", HOST_PATH);
+  const [{ plan, digest } = expect.unreachable()] = listEvents({ events }, "plan.resolved");
+  expect(plan.steps[0]?.notes?.join()).toMatch(/LEAVES DATA .*demo\/notes-\d+ \(\/var\/notes\)/);
+  expect(JSON.stringify(plan.steps.map(({ notes: _notes, ...step }) => step))).not.toContain(
+    "/var/notes",
+  );
+  expect(planDigest({ ...plan, steps: plan.steps.map((step) => ({ ...step, notes: [] })) })).toBe(
+    digest,
+  );
+  const record = printedRun(events, { head: "", problem: null });
+  expect([outcome, record.verdict]).toEqual(["passed", expect.stringContaining("/var/notes")]);
+  expect(proposeMovingData(record)).toHaveLength(1);
 });

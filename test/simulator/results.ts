@@ -22,6 +22,7 @@ import { applyFake } from "./model/operations.ts";
 import type { World } from "./model/world.ts";
 import type { Stage } from "./simulate.ts";
 import { modelAdapters, type Scenario, simulate } from "./simulate.ts";
+import { FOLLOWERS_APART, HOST_PATH, loneDns } from "./weaknesses.ts";
 
 export type Attempt = readonly [name: string, scenario?: Scenario];
 
@@ -150,6 +151,9 @@ const VERDICTS: Readonly<Record<string, Attempt>> = {
       before: ({ world }) => setFailurePolicy(world.cluster(), "Fail"),
     },
   ],
+  "lost quorum": ["etcd/leader-stop", FOLLOWERS_APART],
+  "lost DNS": ["ours", loneDns(300)],
+  "data left on a node": ["workloads/node-drain", HOST_PATH],
   "still broken": ["etcd/leader-crash", failing("member.start", "the disk of cp-1 is full")],
   "still broken, overloaded": [
     "etcd/leader-crash",

@@ -236,7 +236,11 @@ export interface Container {
     readonly valueFrom?: object;
   }[];
   readonly envFrom?: readonly object[];
-  readonly volumeMounts?: readonly { readonly name: string; readonly readOnly?: boolean }[];
+  readonly volumeMounts?: readonly {
+    readonly name: string;
+    readonly mountPath: string;
+    readonly readOnly?: boolean;
+  }[];
   readonly volumeDevices?: readonly { readonly name: string }[];
   readonly readinessProbe?: ContainerProbe;
   readonly livenessProbe?: ContainerProbe;

@@ -290,6 +290,8 @@ type CoreEvent =
         readonly of: string;
         readonly holder: string | null;
         readonly term: number | null;
+        /** The etcd members that answered, and knew no leader. From 0.7 on. */
+        readonly leaderless?: readonly string[];
         readonly atMs: number;
       };
     }

@@ -17,6 +17,8 @@ const JUDGED_KINDS = [
   "caveat",
 ] as const;
 
+export type CauseKind = "quorum" | "leaders" | "kubelets" | "dns";
+
 export interface Finding<Words = string> {
   readonly kind: (typeof URGENT_KINDS)[number] | (typeof JUDGED_KINDS)[number];
   readonly subject: Words;
@@ -31,6 +33,8 @@ export interface Finding<Words = string> {
   readonly isPartial?: true;
   /** A caveat that is on the first screen, whatever the outcome. */
   readonly isAlwaysShown?: true;
+  /** The deepest cause that the run saw behind it. From 0.7 on. */
+  readonly causedBy?: CauseKind;
   readonly cause: Words | null;
   readonly next: NextStep<Words> | null;
 }

@@ -9,6 +9,7 @@ import type { ObjectiveResult } from "../../core/records/record.ts";
 import { hasRule } from "../../core/records/rules.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { predictMiss } from "../causes/futile-hold.ts";
 import { holdFor } from "../findings/hold-for.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
@@ -74,7 +75,11 @@ export function nameRecoverer(
   if (verdict === "missed") return { ...undone, because: fact };
   const calmMs = heldMs - recovery.measured.valueMs;
   const unsure = say`${probes} had been healthy for only ${formatDuration(calmMs)} when Firedrill undid the fault. That is too short to count as a recovery.`;
-  const [cure, remedy] = adviseOnHold(window, collected, evidence, promise.limitMs);
+  const futile = calmMs <= 0 ? predictMiss(window, collected, evidence) : undefined;
+  const [cure, remedy] =
+    futile === undefined
+      ? adviseOnHold(window, collected, evidence, promise.limitMs)
+      : ([futile, { change: "nothing" }] as const);
   return {
     ...undone,
     verdict: "inconclusive",

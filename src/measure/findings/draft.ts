@@ -6,13 +6,17 @@ import { groupBy } from "../../util/group-by.ts";
 export interface Draft
   extends Pick<
     Finding<Text>,
-    "kind" | "subject" | "what" | "verdict" | "isPartial" | "isAlwaysShown"
+    "kind" | "subject" | "what" | "verdict" | "isPartial" | "isAlwaysShown" | "causedBy"
   > {
   readonly figure?: Text;
   readonly limit?: Text;
   readonly cause?: Text;
   readonly advice?: Text;
   readonly remedy?: Remedy;
+  /** The probe that suffered most, or the leases that stood still. */
+  readonly sufferer?: string;
+  /** Ids of the steps whose faults it is about, if that is known. */
+  readonly steps?: readonly string[];
   readonly weight?: number;
   /** Drafts that name the same event are merged. Without one, only equal sentences are. */
   readonly event?: string;

@@ -35,6 +35,8 @@ export function harmDrafts(harms: readonly Settled[], collected: Collected): rea
       kind: worst.kind === "lost-data" ? "loss" : "harm",
       what: worst.summary,
       verdict: null,
+      sufferer: worst.subject,
+      ...(worst.step !== undefined && { steps: [worst.step] }),
       ...describeHarm(worst, abbreviateList(subjects, 1)),
     };
     if (worst.status === "failed") return { ...draft, verdict: "missed", limit: say`none allowed` };

@@ -17,7 +17,7 @@ import { overlapMs, type Span } from "../spans.ts";
 import type { Timeline } from "../timeline.ts";
 import { type Draft, WEIGHT } from "./draft.ts";
 import { explainMiss } from "./explain-miss.ts";
-import { limitText, nameObjective } from "./names.ts";
+import { findWorstProbe, limitText, nameObjective } from "./names.ts";
 
 /** Bounds matter once they are this far apart, as a share of the figure. */
 const NOTABLE_SPREAD = 0.2;
@@ -38,6 +38,7 @@ export function limitDrafts(
     const { spec, verdict, because, remedy, measuredValue } = result;
     const isUnique = namesakes.get(messageText(name))?.length === 1;
     const figure = describeFigure(result, collected, evidence);
+    const sufferer = isService(result) ? findWorstProbe(spec, evidence)?.probe : undefined;
     return {
       kind: isLoss(result) && (measuredValue ?? 0) > 0 ? "loss" : "limit",
       event: `objective ${spec.id}`,
@@ -46,6 +47,8 @@ export function limitDrafts(
       figure: isMissedByDamage(result) ? say`${figure}, data damaged` : figure,
       limit: limitText(spec.promise),
       verdict,
+      ...(sufferer !== undefined && { sufferer }),
+      steps: boundWindows(spec, evidence).map(({ stepId }) => stepId),
       weight: weigh(result),
       ...(remedy !== undefined && { ...splitAdvice(because), remedy }),
       ...explainMiss(result, collected, evidence),

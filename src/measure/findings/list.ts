@@ -6,10 +6,11 @@ import type { ObjectiveResult, StepResult } from "../../core/records/record.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { type Explained, explainDrafts } from "../causes/deepest.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { busyReasons, type Closing, type Ending } from "../fold/outcome.ts";
-import { heartbeatCaveats } from "../harms/node-leases.ts";
+import { shortHoldCaveats } from "../harms/node-leases.ts";
 import { podsReached } from "../pods-reached.ts";
 import { describeDnsLoss, findReach } from "../reach.ts";
 import type { Evidence } from "../recovery.ts";
@@ -29,7 +30,11 @@ export interface JudgedRun extends Omit<Closing, "finished" | "problem"> {
   readonly ending: Ending;
 }
 
-export function listRunFindings(run: JudgedRun): readonly Finding<Text>[] {
+export interface RunFindings extends Pick<Explained, "headline"> {
+  readonly findings: readonly Finding<Text>[];
+}
+
+export function listRunFindings(run: JudgedRun): RunFindings {
   const { collected, ending, evidence, objectives, opinions } = run;
   const judged = (): readonly Draft[] => [
     ...opinions.flatMap((opinion) => opinion.listDrafts?.(run.steps) ?? []),
@@ -56,7 +61,12 @@ export function listRunFindings(run: JudgedRun): readonly Finding<Text>[] {
     ...endingDrafts(ending, collected),
     ...(ending.outcome === "refused" ? [] : judged()),
   ];
-  return mergeDrafts(rankFindings(drafts)).map((draft) => {
+  const { drafts: explained, ...lead } = explainDrafts(
+    mergeDrafts(rankFindings(drafts)),
+    collected,
+    evidence,
+  );
+  const findings = explained.map((draft): Finding<Text> => {
     const { kind, subject, what, figure = null, limit = null, verdict, cause = null } = draft;
     return {
       kind,
@@ -67,10 +77,12 @@ export function listRunFindings(run: JudgedRun): readonly Finding<Text>[] {
       verdict,
       ...(draft.isPartial && { isPartial: true }),
       ...(draft.isAlwaysShown && { isAlwaysShown: true }),
+      ...(draft.causedBy && { causedBy: draft.causedBy }),
       cause,
       next: fitNextStep(draft, collected),
     };
   });
+  return { findings, ...lead };
 }
 
 /** Checkers whose results have findings of their own, with figures. */
@@ -104,17 +116,14 @@ function shortHoldDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {
       ),
     );
     const window = evidence.windows.find(({ stepId }) => stepId === step);
-    const [what] = heartbeatCaveats([check]);
-    if (neededMs === 0 || window === undefined || what === undefined) return [];
-    return [
-      {
-        kind: "caveat",
-        subject: say`Note`,
-        what,
-        verdict: null,
-        remedy: holdFor(window, neededMs),
-      },
-    ];
+    if (neededMs === 0 || window === undefined) return [];
+    return shortHoldCaveats([check]).map((what) => ({
+      kind: "caveat",
+      subject: say`Note`,
+      what,
+      verdict: null,
+      remedy: holdFor(window, neededMs),
+    }));
   });
 }
 

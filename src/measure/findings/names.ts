@@ -78,7 +78,10 @@ export function nameObjective(spec: ObjectiveSpec, evidence: Evidence): Text {
               : (probeTraits(series.type).subject ?? declaredProbe(series.probe)),
           )
         : [nameProbe(worst, evidence)];
-    return names.length === 0 ? figure : say`${figure}: ${abbreviateList(distinctTexts(names), 2)}`;
+    const distinct = distinctTexts(names);
+    // Two names and a count don't fit on one line of the table.
+    const shown = abbreviateList(distinct, distinct.length > 2 ? 1 : 2);
+    return distinct.length === 0 ? figure : say`${figure}: ${shown}`;
   };
   switch (promise.kind) {
     case "rto":

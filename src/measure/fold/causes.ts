@@ -108,7 +108,7 @@ function isStrict({ run }: Collected): boolean {
 }
 
 /** The workloads whose pods must be replaced before these probes succeed again. */
-function listAwaited(
+export function listAwaited(
   { steps, placed }: Collected,
   { stepId }: FaultWindow,
   rows: readonly ProbeRow[],
@@ -123,7 +123,7 @@ function listAwaited(
   );
 }
 
-function explainHold({ name, heldBy }: Eviction, isFenced: boolean): Text | null {
+export function explainHold({ name, heldBy }: Eviction, isFenced: boolean): Text | null {
   if (heldBy === "StatefulSet" && isFenced) return null;
   if (heldBy === undefined || heldBy === "owner" || heldBy === "volume") return null;
   return heldBy === "StatefulSet"

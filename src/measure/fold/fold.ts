@@ -90,6 +90,8 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     ...timeLongestOutage(row, shown.evidence),
   }));
   const steps = foldSteps(collected, measured.evidence);
+  const { evidence } = measured;
+  const listed = listRunFindings({ ...findings, collected, evidence, objectives, steps, ending });
   const ledgers = [collected, ...findings.opinions].flatMap((each) => each.ledgers ?? []);
   const addedAfter = (key: Opinion["fieldsAfter"]): Partial<RunRecord<Text>> =>
     mergeFields(
@@ -115,17 +117,11 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
       ending,
       objectives,
       (collected.data?.lost ?? 0) + lostRows(collected.ledgers),
-      measured.evidence.windows,
+      evidence.windows,
       news,
+      listed.headline,
     ),
-    findings: listRunFindings({
-      ...findings,
-      collected,
-      evidence: measured.evidence,
-      objectives,
-      steps,
-      ending,
-    }),
+    findings: listed.findings,
     guards: collected.guards,
     ...(collected.approval === null ? {} : { approval: collected.approval }),
     // Versions up to 0.1.0 stopped the clock before the last poll, so a check that passed at once
@@ -191,7 +187,7 @@ export function judge(events: Iterable<RunEvent>): Judgement {
 /** The findings behind `judge`, for the notice that is sent before the journal is sealed. */
 export function judgeFindings(events: Iterable<RunEvent>): readonly Finding<Text>[] {
   const run = conclude(events);
-  return listRunFindings({ ...run, steps: foldSteps(run.collected, run.evidence) });
+  return listRunFindings({ ...run, steps: foldSteps(run.collected, run.evidence) }).findings;
 }
 
 function conclude(events: Iterable<RunEvent>): Omit<JudgedRun, "steps"> {

@@ -25,7 +25,7 @@ const OUTCOME_WORD = {
 /**
  * The headline: service impact, with the measurement closest to or furthest beyond its limit, and
  * any data loss, whatever the outcome. A cluster that is still broken comes first, then a damaged
- * journal, since everything else is read from it.
+ * journal, since everything else is read from it, and then the deepest cause that was seen.
  */
 export function verdictSentence(
   ending: Ending,
@@ -33,6 +33,7 @@ export function verdictSentence(
   lost: number,
   faults: readonly FaultWindow[],
   customers: CustomerSummary,
+  cause?: Text,
 ): Text {
   const { outcome, leftBroken, problem } = ending;
   const first = firstReason(ending);
@@ -62,10 +63,11 @@ export function verdictSentence(
     (text) => !isRepair(text),
   );
   // A runbook leads if it decided the outcome.
-  const [lead = headline, ...rest] = withDownFirst(ending, [
+  const symptoms = withDownFirst(ending, [
     ...(isRepair(first) ? [...ending.repairs, ...impact] : [...impact, ...ending.repairs]),
     ...ending.caveats,
   ]);
+  const [lead = headline, ...rest] = cause === undefined ? symptoms : [cause, ...symptoms];
   const leading = rest.reduce(joinSentences, asClause(lead));
   const body =
     damage === null ? leading : say`${damage}. The readable part of the journal says: ${leading}`;

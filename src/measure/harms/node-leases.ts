@@ -79,10 +79,9 @@ function nameRoles(gaps: readonly LeaderGap[]): Text {
   return joinNames([...new Set(gaps.map(({ role }) => `kube-${role}`))]);
 }
 
-export function heartbeatCaveats(checks: readonly LeasesChecked[]): readonly Text[] {
+export function shortHoldCaveats(checks: readonly LeasesChecked[]): readonly Text[] {
   const caveats: Text[] = [];
   const [undecided] = checks.flatMap((check) => (check.isUnchecked ? [] : (check.undecided ?? [])));
-  const [removed] = checks.flatMap((check) => check.removed ?? []);
   if (undecided !== undefined)
     caveats.push(
       say`The fault was too short to show whether ${nameNodes(undecided)} would keep sending heartbeats: hold it for ${formatDuration(undecided.neededHoldMs)}.`,
@@ -96,6 +95,12 @@ export function heartbeatCaveats(checks: readonly LeasesChecked[]): readonly Tex
       say`The fault was too short to show whether a standby of ${nameRoles(open)} would take over: hold it for ${hold}.`,
     );
   }
+  return caveats;
+}
+
+export function heartbeatCaveats(checks: readonly LeasesChecked[]): readonly Text[] {
+  const caveats = [...shortHoldCaveats(checks)];
+  const [removed] = checks.flatMap((check) => check.removed ?? []);
   if (removed !== undefined)
     caveats.push(
       say`Not judged: ${nameNodes(removed)} stopped sending heartbeats while being removed from the cluster.`,

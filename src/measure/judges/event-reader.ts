@@ -7,4 +7,9 @@ export interface EventReader {
   readonly readEffect?: (effect: CheckedEffect) => Partial<CheckedEffect>;
   /** The team's attempts to repair faults, which decide who gets the credit for a recovery. */
   readonly listRepairs?: (events: readonly RunEvent[]) => readonly TeamRepair[];
+  /** Workloads, as "shop/cart", that were predicted to stay down during a step's fault. */
+  readonly listPredictedDown?: (
+    entries: readonly RunEvent[],
+    stepName: string,
+  ) => readonly string[];
 }

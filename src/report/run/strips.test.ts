@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SAMPLE } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import type { RunEvent, Sample } from "../../core/records/event.ts";
 import { ENGLISH } from "../../text/say.ts";
 import { liveStrips } from "./strips.ts";
@@ -48,9 +48,10 @@ test("a slow probe fills its cells and shows as down from its first failure", ()
 });
 
 test("pod status is labelled as replicas", () => {
-  expect(renderStrips([SAMPLE.ok, SAMPLE.refused], 500, { type: "workload-ready" })[0]).toContain(
-    "too few replicas for",
-  );
+  const render = (code: SampleCode) =>
+    renderStrips([SAMPLE.ok, code], 500, { type: "workload-ready" })[0];
+  expect(render(SAMPLE.other)).toContain("too few replicas for");
+  expect(render(SAMPLE.deadline)).not.toContain("too few");
 });
 
 test.each([SAMPLE.ok, SAMPLE.refused])(

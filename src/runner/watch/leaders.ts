@@ -1,5 +1,5 @@
 // Journals each change of the etcd leader and the control plane's lease holders, for the report's
-// chart.
+// chart and to show a lost quorum.
 import type { ClusterView } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { appendIfPossible } from "../acts.ts";
@@ -22,6 +22,7 @@ export interface LeaderSightings {
 interface Leadership {
   readonly holder: string | null;
   readonly term: number | null;
+  readonly leaderless?: readonly string[];
 }
 
 /**
@@ -30,12 +31,12 @@ interface Leadership {
 export function leaderSightings(journal: Journal): LeaderSightings {
   const known = new Map<string, Leadership>();
   let lastMs: number | null = null;
-  const write = (of: string, { holder, term }: Leadership, atMs: number): void =>
-    appendIfPossible(journal, { type: "leader.seen", data: { of, holder, term, atMs } });
+  const write = (of: string, sight: Leadership, atMs: number): void =>
+    appendIfPossible(journal, { type: "leader.seen", data: { of, ...sight, atMs } });
   /** Ends all known spans at `atMs`, claiming nothing about the time after. */
   const closeSpans = (atMs: number): void => {
-    for (const [of, { holder }] of known)
-      if (holder !== null) write(of, { holder: null, term: null }, atMs);
+    for (const [of, sight] of known)
+      if (isKnown(sight)) write(of, { holder: null, term: null }, atMs);
     known.clear();
   };
   return {
@@ -44,9 +45,9 @@ export function leaderSightings(journal: Journal): LeaderSightings {
       lastMs = atMs;
       for (const [of, sight] of readLeaders(view)) {
         const before = known.get(of);
-        if (before?.holder === sight.holder && before.term === sight.term) continue;
+        if (before !== undefined && isSame(before, sight)) continue;
         known.set(of, sight);
-        if (before !== undefined || sight.holder !== null) write(of, sight, atMs);
+        if (before !== undefined || isKnown(sight)) write(of, sight, atMs);
       }
     },
     end: () => {
@@ -55,15 +56,32 @@ export function leaderSightings(journal: Journal): LeaderSightings {
   };
 }
 
+function isKnown({ holder, leaderless }: Leadership): boolean {
+  return holder !== null || leaderless !== undefined;
+}
+
+function isSame(a: Leadership, b: Leadership): boolean {
+  return (
+    a.holder === b.holder && a.term === b.term && a.leaderless?.join() === b.leaderless?.join()
+  );
+}
+
 function readLeaders({
   members,
   leader,
   kube,
 }: Pick<ClusterView, "members" | "leader" | "kube">): ReadonlyMap<string, Leadership> {
   const term = members.find(({ name }) => name === leader)?.term ?? null;
-  const sights = new Map<string, Leadership>([
-    [ETCD, { holder: leader, term: leader === null ? null : term }],
-  ]);
+  const leaderless = members
+    .filter(
+      ({ answers, learner, believesLeader }) => answers && !learner && believesLeader === null,
+    )
+    .map(({ name }) => name);
+  const ofEtcd: Leadership =
+    leader === null
+      ? { holder: null, term: null, ...(leaderless.length > 0 && { leaderless }) }
+      : { holder: leader, term };
+  const sights = new Map([[ETCD, ofEtcd]]);
   // Lease holders are unknown while no API server responds.
   for (const role of kube?.leases.length === 0
     ? (["controller-manager", "scheduler"] as const)

@@ -48,7 +48,10 @@ export const SAMPLERS: Readonly<Record<string, (asking: Asking) => SampleCode>> 
     askApi(asking, "write") ||
     okIf(hasLeader(asking.cluster, "controller-manager"), SAMPLE.deadline),
   "pod-schedulable": (asking) => askApi(asking, "write") || okIf(canSchedule(asking.cluster)),
-  "workload-ready": ({ cluster, params }) => okIf(areAvailable(cluster, workloadQuery(params))),
+  "workload-ready": ({ cluster, params }) =>
+    cluster.kube.servers.every((name) => cluster.kube.down.has(name))
+      ? SAMPLE.deadline
+      : okIf(areAvailable(cluster, workloadQuery(params))),
   "kube-redundancy": ({ cluster }) => okIf(isKubeRedundant(cluster)),
   "pod-network": ({ cluster }) =>
     okIf([...cluster.machines.all.values()].every(({ routed }) => routed)),

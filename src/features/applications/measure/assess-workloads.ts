@@ -32,7 +32,10 @@ export function assessWorkloads(
     listDrafts: () => [
       ...listUnplacedDrafts(collected),
       ...listStoreCrashCaveats(collected),
-      ...workloads.map((workload) => workloadDraft(workload, workloads, collected.run)),
+      ...workloads.map((workload) => ({
+        ...workloadDraft(workload, workloads, collected.run),
+        ...nameSufferer(workload, collected),
+      })),
       ...untested.map(
         (what): Draft => ({ kind: "caveat", subject: say`Note`, what, verdict: null }),
       ),
@@ -111,6 +114,15 @@ const SECOND_HAND: ReadonlySet<CauseId> = new Set(["other-workload", "route-cont
 
 function isUntested({ verdict, limit, isAdvisory }: WorkloadResult<Text>): boolean {
   return verdict === "inconclusive" && limit === undefined && isAdvisory !== true;
+}
+
+/** Lets a cause in the cluster, such as DNS, explain a workload that has none of its own. */
+function nameSufferer(
+  { name, causes }: WorkloadResult<Text>,
+  collected: Collected,
+): Pick<Draft, "sufferer"> {
+  const [probe] = listWatched(collected).find(({ traits }) => traits.name === name)?.probes ?? [];
+  return probe === undefined || causes.length > 0 ? {} : { sufferer: probe };
 }
 
 function workloadDraft(

@@ -1,0 +1,110 @@
+// The headline names the deepest cause that a run saw, and its advice can help.
+import { expect, test } from "vitest";
+import type { RunEvent } from "../../src/core/records/event.ts";
+import { findLead } from "../../src/core/records/finding.ts";
+import { printedRun } from "../support/printed-run.ts";
+import { drill } from "./drill.ts";
+import { applyFake } from "./model/operations.ts";
+import { ownPlaybook } from "./results.ts";
+import type { Scenario } from "./simulate.ts";
+import { FOLLOWERS_APART, loneDns, withSettings } from "./weaknesses.ts";
+
+function readLead(events: readonly RunEvent[]) {
+  const { outcome, verdict, findings = [] } = printedRun(events, { head: "", problem: null });
+  return { outcome, headline: verdict, ...findLead(findings) };
+}
+
+async function lead(name: string, scenario: Scenario) {
+  return readLead((await drill(name, scenario)).events);
+}
+
+test.each([
+  ["a missed limit", "etcd/leader-stop", {}],
+  ["a guard's stop", "etcd/leader-stop", { hold: "60s" }],
+  ["the loss of a whole server", "kubernetes/server-crash", {}],
+])("lost quorum comes before %s", async (_name, playbook, set) => {
+  expect(await lead(playbook, { ...FOLLOWERS_APART, set })).toMatchObject({
+    causedBy: "quorum",
+    headline: expect.stringMatching(/^\w+: etcd lost its quorum for/),
+    what: expect.stringMatching(/^etcd lost its quorum for/),
+    cause: "Members cp-2 and cp-3 were up, but elected no leader.",
+    next: { text: expect.stringContaining("peer port") },
+  });
+});
+
+test("lost quorum comes before a node that is still down, but not in a stored run", async () => {
+  const { events } = await drill("etcd/leader-stop", FOLLOWERS_APART);
+  const found = [{ name: "cp-2", what: "node cp-2 is still not ready" }];
+  const down = events.map((event) =>
+    event.type === "down.checked" ? { ...event, data: { found, more: 0 } } : event,
+  );
+  expect(readLead(down)).toMatchObject({
+    kind: "down",
+    what: expect.stringMatching(/^etcd lost its quorum .* Node cp-2 is still not ready\.$/),
+  });
+  const stored = down.map((event) =>
+    event.type === "run.started"
+      ? { ...event, data: { ...event.data, rules: { ...event.data.rules, version: 5 } } }
+      : event,
+  );
+  expect(readLead(stored).what).toBe("Node cp-2 is still not ready.");
+});
+
+test("a second member that stops is named, and no link is blamed", async () => {
+  const found = await lead("etcd/leader-stop", {
+    ...FOLLOWERS_APART,
+    onEvent: ({ type }, { world }) => {
+      if (type !== "step.injected") return;
+      applyFake(world.cluster(), { op: "member.stop", member: "cp-3", how: "kill" });
+      world.clock.after(9000, () =>
+        applyFake(world.cluster(), { op: "member.start", member: "cp-3" }),
+      );
+    },
+  });
+  expect(found).toMatchObject({
+    causedBy: "quorum",
+    cause: expect.stringContaining("spared cp-3"),
+  });
+});
+
+test.each([
+  ["a slow election", "etcd/leader-crash", { electionTimeoutMs: 5500 }, "5500 ms"],
+  ["a quorum that the drill takes on purpose", "etcd/quorum-loss", { replayMs: 40_000 }, "1000 ms"],
+])("%s is not reported as a lost quorum", async (_name, playbook, traits, timeout) => {
+  const found = await lead(playbook, {
+    ...withSettings({ "etcd election timeout": timeout }),
+    traits,
+  });
+  expect([found.outcome, found.causedBy]).toEqual(["failed", undefined]);
+});
+
+test("DNS leads a run without a verdict", async () => {
+  expect(await lead("ours", loneDns(300))).toMatchObject({
+    outcome: "inconclusive",
+    causedBy: "dns",
+    headline: expect.stringMatching(/^Inconclusive: after .*, DNS failed: /),
+    cause: expect.stringContaining("all ready pods of cluster DNS"),
+    next: { text: expect.stringContaining("two DNS replicas") },
+  });
+});
+
+test.each([
+  [300, false],
+  [120, true],
+])("pods that tolerate %i s: a longer fault is advised: %s", async (seconds, isAdvised) => {
+  const { summary } = await drill("ours", loneDns(seconds));
+  expect(summary.includes("To get a verdict"), summary).toBe(isAdvised);
+  expect(summary.includes("at least 5 min 30 s before it replaces")).toBe(!isAdvised);
+});
+
+test("a silent kubelet comes before the replicas that went missing with it", async () => {
+  const text = ownPlaybook({
+    objectives: [{ rto: "10s", probes: ["workloads"] }, { rto: "5m" }],
+    method: [{ drill: "apiserver-kill", with: { server: "apiserver-cp-1" }, hold: "90s" }],
+  });
+  const traits = { kubeletServers: { "w-1": "cp-1" } };
+  expect(await lead("ours", { text, traits })).toMatchObject({
+    causedBy: "kubelets",
+    what: expect.stringContaining("No heartbeat came from w-1"),
+  });
+});

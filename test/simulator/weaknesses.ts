@@ -1,0 +1,83 @@
+// Weaknesses whose symptoms hide their cause.
+import type { Pod, Workload } from "../../src/core/kube/objects.ts";
+import { NODE_GRACE } from "../../src/core/target/settings.ts";
+import { workload } from "./model/objects.ts";
+import type { World } from "./model/world.ts";
+import type { Scenario } from "./simulate.ts";
+
+/** Gives the target settings that a real one reads from its components. */
+export function withSettings(constants: Readonly<Record<string, string>>): Scenario {
+  return {
+    before: ({ target }) => ({
+      target: {
+        ...target,
+        facts: async (signal) => ({ ...(await target.facts(signal)), constants }),
+      },
+    }),
+  };
+}
+
+/** etcd's followers lose each other once the guards have passed. */
+export const FOLLOWERS_APART: Scenario = {
+  ...withSettings({ "etcd election timeout": "1000 ms" }),
+  withKubernetes: true,
+  onEvent: ({ type }, { world }) => {
+    if (type !== "step.intent") return;
+    const { etcd } = world.cluster();
+    const { leader, separated } = etcd;
+    etcd.separated = (a, b) => (a !== leader && b !== leader) || separated(a, b);
+  },
+};
+
+/** Replaces a Deployment's pods with one on w-1, or wherever the scheduler puts it next. */
+export function addLonePod(
+  { kube }: ReturnType<World["cluster"]>,
+  [namespace, name]: readonly [string, string],
+  labels: Readonly<Record<string, string>>,
+  spec: Pod["spec"],
+): void {
+  for (const { metadata } of kube.all<Pod>("pods"))
+    if (metadata.name.startsWith(name)) kube.drop("pods", namespace, metadata.name);
+  const lone = workload(namespace, name, labels, 1);
+  const template = { ...lone.spec.template, spec };
+  kube.put("deployments", { ...lone, spec: { ...lone.spec, template } } as Workload);
+}
+
+/** The node of the only DNS pod loses power, on a cluster where the fault is kept short. */
+export function loneDns(tolerationSeconds: number): Scenario {
+  return {
+    ...withSettings({ [NODE_GRACE]: "40 s" }),
+    text: `apiVersion: firedrill.dev/v2
+kind: Playbook
+metadata: { name: ours, title: A node loses power }
+spec:
+  objectives: [{ rto: 5m, probes: [customers] }, { rto: 10m }]
+  method: [{ name: Unplug it, drill: node-offline, with: { node: w-1, how: unplug }, hold: 60s }]
+`,
+    environment: "staging",
+    isApproved: true,
+    traits: { tolerationMs: 1000 * tolerationSeconds },
+    prepare: (world) =>
+      addLonePod(
+        world.cluster(),
+        ["kube-system", "coredns"],
+        { "k8s-app": "kube-dns" },
+        { tolerations: [{ operator: "Exists", tolerationSeconds }] },
+      ),
+  };
+}
+
+/** The drained node has a pod that writes to a hostPath. */
+export const HOST_PATH: Scenario = {
+  set: { node: "w-1" },
+  prepare: (world) =>
+    addLonePod(
+      world.cluster(),
+      ["demo", "notes"],
+      { app: "notes" },
+      {
+        containers: [{ volumeMounts: [{ name: "data", mountPath: "/data" }] }],
+        volumes: [{ name: "data", hostPath: { path: "/var/notes" } }],
+      },
+    ),
+};
