@@ -33,6 +33,7 @@ const PROGRAMS = [
   { name: "cli/main", sharedWith: ["api/child"], whole: false },
   { name: "api/index", whole: false },
   { name: "probes/worker", whole: true },
+  { name: "probes/client-paths/agent", whole: true },
   { name: "probes/service/agent", whole: true },
   { name: "probes/writer/loader", source: "features/databases/probes/writer/loader", whole: true },
   { name: "probes/writer/agent", source: "features/databases/probes/writer/agent", whole: true },

@@ -16,6 +16,8 @@ spec:
   parameters:
     hold: { type: hold, default: auto, description: How long the fault stays in. }
     rto: { type: duration, default: 1s, find: rto.measurable, description: Longest interruption that passes. }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: writes-back
       rto: ${{ parameters.rto }}
@@ -29,6 +31,9 @@ spec:
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
     - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Stop the leader

@@ -21,6 +21,7 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
   objectives:
     - id: api-back
       rto: ${{ parameters.rto }}
@@ -49,6 +50,9 @@ spec:
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards: { allowApiOutage: true, stopWhen: [{ probe: api-read, downFor: 2m }] }
   method:
     - name: Kill every API server and keep them down

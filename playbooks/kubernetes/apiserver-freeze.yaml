@@ -15,6 +15,8 @@ spec:
   parameters:
     hold: { type: hold, default: auto, description: How long it hangs. }
     rto: { type: duration, default: 5s, description: The limit of service-through-the-front. }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: service-through-the-front
       rto: ${{ parameters.rto }}
@@ -30,6 +32,9 @@ spec:
     api-read: { type: api-read, every: 50ms, deadline: 1s }
     api-write: { type: api-write, every: 50ms, deadline: 1s }
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards: { stopWhen: [{ probe: api-read, downFor: 30s }] }
   method:
     - name: Hang an API server

@@ -19,6 +19,8 @@ spec:
     hold: { type: hold, default: auto, description: How long it stays off after it was seen to be lost. }
     rto: { type: duration, default: 30s, description: The limit of writes-back and api-back. }
     undoAfter: { type: string, default: auto, description: "The longest that the fault may last, such as 5m; keep it within your auto-repair's delay." }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: writes-back
       rto: ${{ parameters.rto }}
@@ -39,6 +41,9 @@ spec:
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
     customers: false
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards:
     maxUnavailableMembers: 1
     maxDuration: 20m

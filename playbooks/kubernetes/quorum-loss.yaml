@@ -16,6 +16,8 @@ spec:
   parameters:
     hold: { type: duration, default: 8s, description: How long the majority stays down. }
     rto: { type: duration, default: 60s, description: The limit of writes-back and reads-back. }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: writes-back
       rto: ${{ parameters.rto }}
@@ -37,6 +39,9 @@ spec:
   probes:
     cached-read: { type: api-read, cached: true, through: servers, every: 200ms, deadline: 1s }
     etcd-write: false
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards:
     allowQuorumLoss: true
     allowApiOutage: true

@@ -18,6 +18,8 @@ spec:
     hold: { type: hold, default: auto, description: How long the server stays down. }
     rto: { type: duration, default: 30s, description: The limit of writes-back and api-back. }
     undoAfter: { type: string, default: auto, description: "The longest that the fault may last, such as 5m; keep it within your auto-repair's delay." }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: writes-back
       rto: ${{ parameters.rto }}
@@ -36,6 +38,9 @@ spec:
       source: "Field practice: a member that is back catches up within minutes"
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   steadyState:
     - { etcd-healthy: {}, within: 30s }
     - { api-ready: {}, within: 30s }

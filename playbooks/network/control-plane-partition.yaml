@@ -17,6 +17,8 @@ spec:
   parameters:
     hold: { type: hold, default: auto, description: How long the two are apart. }
     rto: { type: duration, default: 30s, description: The limit of api-back. }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: api-back
       rto: ${{ parameters.rto }}
@@ -33,6 +35,9 @@ spec:
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
     customers: false
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Part two control planes

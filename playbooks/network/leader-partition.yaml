@@ -18,6 +18,8 @@ spec:
     hold: { type: hold, default: auto, description: How long they are parted. }
     rto: { type: duration, default: 30s, description: The limit of new-leader and api-back. }
     undoAfter: { type: string, default: auto, description: "The longest that the fault may last, such as 5m; keep it within your auto-repair's delay." }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: new-leader
       rto: ${{ parameters.rto }}
@@ -37,6 +39,9 @@ spec:
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
     customers: false
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Cut the leader off

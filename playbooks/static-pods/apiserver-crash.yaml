@@ -19,6 +19,7 @@ spec:
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
     rto: { type: duration, default: 30s, description: The limit of through-the-front. }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
   objectives:
     - id: through-the-front
       rto: ${{ parameters.rto }}
@@ -44,6 +45,9 @@ spec:
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Kill its container

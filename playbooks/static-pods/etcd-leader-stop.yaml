@@ -17,6 +17,8 @@ spec:
   parameters:
     hold: { type: hold, default: auto, description: How long the fault stays in. }
     rto: { type: duration, default: 15s, description: The limit of writes-back. }
+    clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: writes-back
       rto: ${{ parameters.rto }}
@@ -35,6 +37,9 @@ spec:
       source: "Replace with your own: the time you may run one failure from an outage"
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
+  clientPaths:
+    enabled: ${{ parameters.clientPaths }}
+    image: ${{ parameters.probeImage }}
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Take its manifest away

@@ -58,6 +58,18 @@ export const KUBEADM_PAIRS: readonly RealPair<Kubeadm>[] = [
     },
   },
   {
+    playbook: "kubernetes/apiserver-crash",
+    weakness: "kube-proxy knows only one API server",
+    source: "kubernetes/kubeadm/issues/956",
+    says: /Services were frozen/,
+    run: async (lab, { isWeak, drill }) => {
+      const [victim = ""] = lab.planes;
+      if (!isWeak) lab.deploy(...WEB);
+      using _weakness = isWeak ? tieProxiesTo(lab, victim) : null;
+      return await drill(lab.cli, lab.target, `server=apiserver-${victim}`);
+    },
+  },
+  {
     playbook: "etcd/leader-stop",
     weakness: "All API servers depend on one member: here by their flag, in the source by a bug",
     source: "kubernetes/kubernetes/issues/72102",
@@ -80,6 +92,28 @@ function docker(...args: readonly string[]): string {
   return execFileSync("docker", args, { encoding: "utf8", timeout: 180_000 }).trim();
 }
 
+function readAddress(node: string): string {
+  return docker("inspect", "-f", "{{.NetworkSettings.Networks.kind.IPAddress}}", node);
+}
+
+function tieProxiesTo({ kubectl }: Kubeadm, node: string): Disposable {
+  const original = kubectl("-n kube-system get configmap kube-proxy -o jsonpath={.data}");
+  const load = (data: string): void => {
+    const metadata = { name: "kube-proxy" };
+    const object = {
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata,
+      data: JSON.parse(data) as object,
+    };
+    kubectl("-n kube-system apply --server-side --force-conflicts -f -", object);
+    kubectl("-n kube-system delete pods -l k8s-app=kube-proxy");
+    kubectl("-n kube-system rollout status daemonset/kube-proxy --timeout=2m");
+  };
+  load(original.replace(/server: https:[^\\]+/, `server: https://${readAddress(node)}:6443`));
+  return { [Symbol.dispose]: () => load(original) };
+}
+
 function removeHealthChecks({ name, cli }: Kubeadm): Disposable {
   const balancer = `${name}-external-load-balancer`;
   const config = `${balancer}:/usr/local/etc/haproxy/haproxy.cfg`;
@@ -100,7 +134,6 @@ function tieServersToLeader({ planes, kubectl }: Kubeadm): Disposable {
     docker("exec", node, "curl", "-s", "127.0.0.1:2381/metrics").includes(
       "\netcd_server_is_leader 1",
     );
-  const address = "{{.NetworkSettings.Networks.kind.IPAddress}}";
   const useMember = (host: string): void => {
     const flag = `--etcd-servers=https://${host}:2379`;
     const edit = `sed -i 's#--etcd-servers=.*#${flag}#' /etc/kubernetes/manifests/kube-apiserver.yaml`;
@@ -109,6 +142,6 @@ function tieServersToLeader({ planes, kubectl }: Kubeadm): Disposable {
       for (const node of planes) docker("exec", node, "sh", "-c", script);
     kubectl("-n kube-system wait --for=condition=Ready pods --all --timeout=2m");
   };
-  useMember(docker("inspect", "-f", address, planes.find(isLeader) ?? ""));
+  useMember(readAddress(planes.find(isLeader) ?? ""));
   return { [Symbol.dispose]: () => useMember("127.0.0.1") };
 }

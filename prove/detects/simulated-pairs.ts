@@ -106,6 +106,11 @@ const TIED_KUBELET: Weakness = {
   healthy: { set: { server: "apiserver-cp-1" }, traits: { kubeletServers: { "cp-1": "cp-1" } } },
   weak: { set: { server: "apiserver-cp-1" }, traits: { kubeletServers: { "w-1": "cp-1" } } },
 };
+const TIED_PROXY: Weakness = {
+  weakness: "A worker's kube-proxy knows only one API server",
+  healthy: { set: { server: "apiserver-cp-1" }, traits: { watcherServers: { "cp-1": "cp-1" } } },
+  weak: { set: { server: "apiserver-cp-1" }, traits: { watcherServers: { "w-1": "cp-1" } } },
+};
 const NO_STANDBY = trait("No standby may take the lease", { standbyMayLead: false });
 const SLOW_ELECTION = trait("The election timeout is 8 s", { electionTimeoutMs: 8000 });
 const NO_HANDOVER = trait("The leader doesn't hand over, and the election timeout is 2 s", {
@@ -187,6 +192,7 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
   ),
   pair("kubernetes/apiserver-crash", NO_CHECKS, BY_UNDO, "reads-through-the-front"),
   pair("kubernetes/apiserver-crash", TIED_KUBELET, /No heartbeat came from w-1/),
+  pair("kubernetes/apiserver-crash", TIED_PROXY, /Services were frozen on w-1/),
   pair("kubernetes/apiserver-freeze", TCP_CHECKS, NEW_CONNECTIONS, "new-connections-back"),
   pair("static-pods/apiserver-crash", SLOW_API, /recovered/, "through-the-front"),
   pair("static-pods/apiserver-freeze", TCP_CHECKS, NEW_CONNECTIONS, "through-the-front"),

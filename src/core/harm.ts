@@ -22,10 +22,11 @@ export interface Harm<Words = string> {
     | "outage"
     | "failed-requests"
     | "lost-heartbeat"
+    | "broken-path"
     | "lost-data"
     | "changed-data"
     | "unfinished-check";
-  /** A probe, a store, or the nodes' leases. */
+  /** A probe, a store, the nodes' leases, or the clients' paths. */
   readonly subject: string;
   /** Id of the fault's step. Data is checked over the whole run, and has none. */
   readonly step?: string;

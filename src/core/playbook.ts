@@ -247,6 +247,8 @@ export interface Playbook {
   };
   /** Settings for the objects that Firedrill creates in the cluster. */
   readonly canaries: CanarySpec;
+  /** Set if pods check their tokens, Service routes and DNS. An empty image is the default one. */
+  readonly clientPaths?: { readonly image: string };
   /** Time in ms that probes run before the first step. */
   readonly baselineMs: number;
   readonly method: readonly MethodStep[];

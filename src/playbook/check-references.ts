@@ -3,6 +3,7 @@
 
 import { isDataLedgerProbe } from "../core/data/data-ledger.ts";
 import { ETCD_STORE } from "../core/harm.ts";
+import { CLIENT_PATHS } from "../core/records/client-paths.ts";
 import { LEADER_LEASES, NODE_LEASES } from "../core/records/node-leases.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject, ownField } from "../util/json.ts";
@@ -170,7 +171,7 @@ function checkAcceptances(spec: unknown, steps: readonly RawStep[], report: Repo
     const [probe, store, step] = ["probe", "lostWrites", "step"].map((key) =>
       asText(ownField(raw, key)),
     );
-    if (probe !== NODE_LEASES && probe !== LEADER_LEASES)
+    if (probe !== NODE_LEASES && probe !== LEADER_LEASES && probe !== CLIENT_PATHS)
       checkProbe(probe, [...path, "probe"], spec, report);
     if (store !== ETCD_STORE) checkProbe(store, [...path, "lostWrites"], spec, report);
     if (step !== undefined && !steps.some(({ name, kind }) => name === step && kind === "drill"))

@@ -315,6 +315,7 @@ type PlainParts = Pick<
   | "target"
   | "guards"
   | "canaries"
+  | "clientPaths"
   | "alerting"
   | "baselineMs"
 >;
@@ -346,6 +347,7 @@ function plainParts({ metadata, spec }: PlaybookShape, stops: Stops): PlainParts
       ...stops,
     },
     canaries: toCanarySpec(spec.canaries),
+    ...(spec.clientPaths?.enabled === true && { clientPaths: { image: spec.clientPaths.image } }),
     alerting: toAlerting(spec.alerting),
     baselineMs: spec.baseline,
   };

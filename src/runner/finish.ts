@@ -190,9 +190,11 @@ async function podLeftovers(
   runId: string,
   signal: AbortSignal,
 ): Promise<readonly Op[]> {
-  const hasPods = playbook.probes.some(
-    (probe) => probe.type === SERVICE_PROBE || programPod(probe, registry) !== undefined,
-  );
+  const hasPods =
+    playbook.clientPaths !== undefined ||
+    playbook.probes.some(
+      (probe) => probe.type === SERVICE_PROBE || programPod(probe, registry) !== undefined,
+    );
   if (!(hasPods && runsRealPods(target))) return [];
   return [
     ...programNamespaces(playbook, registry).map(({ namespace }) =>

@@ -24,7 +24,7 @@ import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { waitWhile } from "../util/poll.ts";
-import { CONFIRM_MS, listServiceLimits, MAX_ONSET_MS, UNDO_LEAD_MS } from "./plan/goal.ts";
+import { confirmMs, listServiceLimits, MAX_ONSET_MS, UNDO_LEAD_MS } from "./plan/goal.ts";
 import { neededProbes } from "./settle.ts";
 import type { StepContext } from "./steps/context.ts";
 
@@ -97,7 +97,7 @@ export async function holdUntilRecovered(
         if (
           waiting.length === 0 &&
           heldMs >= minHeldMs &&
-          context.nodeLeases?.needsTime() !== true &&
+          !awaitsBystanders(context) &&
           limits.every((limit) => isSteady(limit.probes, fault, evidence, journal.nowMs()))
         )
           return;
@@ -124,6 +124,10 @@ function balancerTrialMs({ playbook, plan }: StepContext, { victims }: StepInten
   return MIN_NEW_CONNECTIONS * probe.everyMs + probe.deadlineMs;
 }
 
+function awaitsBystanders({ nodeLeases, clientPaths }: StepContext): boolean {
+  return nodeLeases?.needsTime() === true || clientPaths?.needsTime() === true;
+}
+
 function readEvidence({ journal }: StepContext): Evidence {
   return measureRun(collect(readJournal(journal.file).events)).evidence;
 }
@@ -142,14 +146,17 @@ async function confirmRecovery(
   const evidence = readEvidence(context);
   const fault = evidence.windows.find(({ stepId }) => stepId === intent.step);
   if (fault === undefined || Number.isFinite(fault.untilMs)) return;
-  const untilMs = Math.min(fromMs + CONFIRM_MS, firstDeadlineMs(context, evidence) - UNDO_LEAD_MS);
+  const untilMs = Math.min(
+    fromMs + confirmMs(playbook),
+    firstDeadlineMs(context, evidence) - UNDO_LEAD_MS,
+  );
   const clients = playbook.probes.filter(({ type }) => isClientProbe(type));
   const hasFailed = ({ id }: ProbeSpec): boolean =>
     (live.goodSinceMs(id, journal.nowMs()) ?? Infinity) > fromMs;
   const triedAtMs = fault.faultAtMs + balancerTrialMs(context, intent);
   const isConfirmed = (): boolean =>
     journal.nowMs() >= triedAtMs &&
-    context.nodeLeases?.needsTime() !== true &&
+    !awaitsBystanders(context) &&
     isSteady([], fault, readEvidence(context), journal.nowMs());
   const isOpen = (): boolean => !clients.some(hasFailed) && !isConfirmed();
   const wait = async (): Promise<void> => {

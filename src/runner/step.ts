@@ -47,8 +47,10 @@ export async function runDrillStep(
   using budget = deadline(say`step "${turn.step.name}"`, prepared.intent.deadlineMs, signal);
   const signals = { signal, budget: budget.signal };
   context.nodeLeases?.beforeFault(context, prepared.intent);
+  context.clientPaths?.endTrial();
   const fault = await injectFault(context, prepared, signals);
   context.nodeLeases?.onInjected();
+  context.clientPaths?.onInjected(context, prepared.intent);
 
   // 5. Prove the effect.
   const deferred = deferProof(context, fault, signal);

@@ -16,6 +16,7 @@ import { previewRun } from "../../src/runner/plan/preview.ts";
 import type { RunOptions } from "../../src/runner/run-options.ts";
 import { type RunResult, runPlaybook } from "../../src/runner/run-playbook.ts";
 import { sleep } from "../../src/util/clock.ts";
+import { startModelClientPod } from "./model/client-pods.ts";
 import { openDatabase, type SiteName } from "./model/sites.ts";
 import { NEVER } from "./model/timers.ts";
 import { HEALTHY, type Traits } from "./model/traits.ts";
@@ -140,6 +141,8 @@ export function modelAdapters(world: World): Adapters {
   return {
     startProbes: (...args) => startModelProbes(world, ...args),
     placeProbe: placeModelProbe,
+    startClientPod: (request, signal) =>
+      startModelClientPod(world.cluster(request.connection.front), request, signal),
     // The model's probes die with their runner.
     drainProbe: async function* () {
       yield* [];

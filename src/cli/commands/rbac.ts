@@ -135,12 +135,14 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [
     { drillPermissions, EVERY_RUN, requiredPermissions },
     { leasePermissions },
+    { clientPathPermissions },
     { findType },
     { rolesFor },
     { buildRoleManifest, manifestYaml, plainObjects, privilegedNamespace },
   ] = await Promise.all([
     import("../../runner/guards/permissions.ts"),
     import("../../runner/node-leases/scope.ts"),
+    import("../../runner/client-paths/permissions.ts"),
     import("../../targets/index.ts"),
     import("../rbac/roles.ts"),
     import("../rbac/role-manifest.ts"),
@@ -163,6 +165,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const asked = [
     ...onCluster.flatMap((playbook) => requiredPermissions(playbook, registry, etcd)),
     ...onCluster.flatMap((playbook) => by("node leases", leasePermissions(playbook, registry))),
+    ...onCluster.flatMap(clientPathPermissions),
     ...playbooks
       .filter((playbook) => !onCluster.includes(playbook))
       .flatMap((playbook) => drillPermissions(playbook, registry)),

@@ -349,6 +349,7 @@ export interface Node extends KubeObject {
   readonly spec?: { readonly unschedulable?: boolean; readonly taints?: readonly Taint[] };
   readonly status?: {
     readonly conditions?: readonly Condition[];
+    readonly addresses?: readonly { readonly type?: string; readonly address: string }[];
     readonly capacity?: { readonly memory?: string };
     /** Only the 50 largest. */
     readonly images?: readonly { readonly names?: readonly string[] }[];

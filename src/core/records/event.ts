@@ -15,6 +15,7 @@ import type { Environment } from "../target/environment.ts";
 import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
 import type { PartOfExercise, UsedApproval } from "./approval.ts";
+import type { PathsChecked } from "./client-paths.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
@@ -296,6 +297,9 @@ type CoreEvent =
       };
     }
   | { readonly type: "leases.checked"; readonly data: LeasesChecked }
+  | { readonly type: "paths.checked"; readonly data: PathsChecked }
+  /** Paths of the cluster's own clients that the run can't check, with the reason. */
+  | { readonly type: "paths.skipped"; readonly data: FromMessage & { readonly what: string } }
   | { readonly type: "alarm.seen"; readonly data: AlarmSeen }
   | { readonly type: "data.checked"; readonly data: SentinelCheck }
   | { readonly type: "ledger.checked"; readonly data: DataLedgerCheck }

@@ -85,6 +85,8 @@ function describeHarm(
       return { subject: of(say`Failed requests`), figure: say`${counted(count, "request")}` };
     case "lost-heartbeat":
       return { subject: of(say`No heartbeat`), figure: time, ...splitAdvice(summary) };
+    case "broken-path":
+      return { subject: say`The cluster's own clients`, figure: time, ...splitAdvice(summary) };
     case "lost-data":
       return {
         subject: of(say`Test writes lost`),

@@ -10,6 +10,7 @@ import { type Explained, explainDrafts } from "../causes/deepest.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { busyReasons, type Closing, type Ending } from "../fold/outcome.ts";
+import { describeUndecided } from "../harms/client-paths.ts";
 import { shortHoldCaveats } from "../harms/node-leases.ts";
 import { podsReached } from "../pods-reached.ts";
 import { describeDnsLoss, findReach } from "../reach.ts";
@@ -52,6 +53,7 @@ export function listRunFindings(run: JudgedRun): RunFindings {
     ...nodeDataDrafts(run),
     ...dnsDrafts(run),
     ...shortHoldDrafts(run),
+    ...undecidedPathDrafts(run),
     ...changeDrafts(run),
     ...[...(ending.outcome === "passed" ? [] : busyReasons(run)), ...run.warnings].map(
       (what): Draft => ({ kind: "caveat", subject: say`Note`, what, verdict: null }),
@@ -124,6 +126,17 @@ function shortHoldDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {
       verdict: null,
       remedy: holdFor(window, neededMs),
     }));
+  });
+}
+
+/** A fault that ended while a path of the cluster's clients could still have recovered. */
+function undecidedPathDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {
+  return collected.paths.flatMap((check): readonly Draft[] => {
+    const undecided = describeUndecided(check);
+    const window = evidence.windows.find(({ stepId }) => stepId === check.step);
+    if (undecided === null || window === undefined) return [];
+    const remedy = holdFor(window, undecided.neededHoldMs);
+    return [{ kind: "caveat", subject: say`Note`, what: undecided.what, verdict: null, remedy }];
   });
 }
 

@@ -4,6 +4,7 @@ import type { DataLedgerCheck } from "../../core/data/data-ledger.ts";
 import { createError } from "../../core/errors.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { AlarmSeen } from "../../core/records/alarm.ts";
+import type { PathsChecked } from "../../core/records/client-paths.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "../../core/records/customers.ts";
 import {
   type Act,
@@ -19,8 +20,10 @@ import {
   type StepIntent,
 } from "../../core/records/event.ts";
 import type { LeasesChecked } from "../../core/records/node-leases.ts";
+import { recordedText } from "../../core/records/recorded.ts";
 import type { Residue, TargetFacts } from "../../core/target/target.ts";
 import { featureEventReaders } from "../../features/joined/event-readers.ts";
+import type { Text } from "../../text/say.ts";
 import { say } from "../../text/say.ts";
 import type { TeamRepair } from "../credit/team-repair.ts";
 import { mergeFields } from "../judges/merge-fields.ts";
@@ -79,6 +82,9 @@ export interface Collected {
   readonly seriesWithLate?: readonly Series[];
   readonly sightings: readonly Sighting[];
   readonly leases: readonly LeasesChecked[];
+  readonly paths: readonly PathsChecked[];
+  /** The clients' paths that could not be checked, with the reason. */
+  readonly skippedPaths: readonly Text[];
   readonly alarms: readonly AlarmSeen[];
   /** The writer whose writes are verified afterwards, or null. */
   readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
@@ -190,6 +196,8 @@ function startDraft({ data, ts, atMs }: EventOf<"run.started">): DraftRun {
     skipped: [],
     sightings: [],
     leases: [],
+    paths: [],
+    skippedPaths: [],
     alarms: [],
     ledgers: [],
     stalls: [],
@@ -233,6 +241,9 @@ const COLLECTORS: { readonly [T in EventType]?: (draft: DraftRun, event: EventOf
   observed: (draft, { data }) => draft.observed.push(data),
   "leader.seen": (draft, { data }) => draft.sightings.push(data),
   "leases.checked": (draft, { data }) => draft.leases.push(data),
+  "paths.checked": (draft, { data }) => draft.paths.push(data),
+  "paths.skipped": (draft, { data }) =>
+    draft.skippedPaths.push(recordedText(data.what, data.message)),
   "alarm.seen": (draft, { data }) => draft.alarms.push(data),
   "data.checked": (draft, { data, atMs }) => {
     draft.data = data;

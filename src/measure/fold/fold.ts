@@ -15,6 +15,7 @@ import { nameRecoverer, undoCaveats } from "../credit/recoverer.ts";
 import { summarizeCustomers, viewCustomers } from "../customers.ts";
 import { type JudgedRun, listRunFindings } from "../findings/list.ts";
 import { summarizeProbe } from "../gaps.ts";
+import { listBrokenPaths, pathCaveats } from "../harms/client-paths.ts";
 import { harmCaveats } from "../harms/judge.ts";
 import { listHarms } from "../harms/list.ts";
 import { heartbeatCaveats, listLostHeartbeats, listLostLeaders } from "../harms/node-leases.ts";
@@ -274,6 +275,7 @@ function gatherFindings(
     ...listHarms(collected, evidence),
     ...listLostHeartbeats(collected.leases, evidence),
     ...listLostLeaders(collected.leases, evidence),
+    ...listBrokenPaths(collected.paths, evidence),
   ].map((harm) => settleHarm(harm, collected, evidence));
   const weakened = [
     ...lossCaveats(collected, objectives),
@@ -284,6 +286,7 @@ function gatherFindings(
   const unwatched = [
     ...(collected.run.unwatched ?? []).map((why) => sentence(say`not watched: ${why}`)),
     ...heartbeatCaveats(collected.leases),
+    ...pathCaveats(collected),
   ];
   const judgeSpec = createJudge(collected, measured);
   const opinions = JUDGES.map((each) => each.assess(collected, evidence, judgeSpec));

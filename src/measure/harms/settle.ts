@@ -34,7 +34,8 @@ export function settleHarm(
     return { ...harm, status: "judged", by: objective.id };
   const acceptance = collected.run.accept?.find((each) => accepts(each, harm, window));
   if (acceptance !== undefined) return { ...harm, status: "accepted", by: acceptance.reason };
-  if (harm.kind === "lost-heartbeat") return { ...harm, status: "failed" };
+  if (harm.kind === "lost-heartbeat" || harm.kind === "broken-path")
+    return { ...harm, status: "failed" };
   if (harm.lasts === true) return { ...harm, status: lastingHarmFails ? "failed" : "not-judged" };
   if (
     evidence.placed.some(({ probe, isOnlooker }) => probe === harm.subject && isOnlooker === true)

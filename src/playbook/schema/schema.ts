@@ -134,7 +134,7 @@ const acceptance = z
   .strictObject({
     probe: text().optional().meta({
       description:
-        "Id of the probe whose outages and failed requests are accepted, or node-leases for lost heartbeats.",
+        "Id of the probe whose outages and failed requests are accepted, node-leases for lost heartbeats, or client-paths for what spec.clientPaths finds.",
     }),
     lostWrites: text().optional().meta({
       description:
@@ -161,6 +161,15 @@ const acceptance = z
     path: ["step"],
     error: "lost writes are counted over the whole run, so remove step",
   });
+
+const clientPaths = z.strictObject({
+  enabled: z.boolean().default(true).meta({ description: "Set it to false to skip the check." }),
+  image: z
+    .string()
+    .regex(/^[^\s"']*$/, { error: "an image is written registry/name:tag, without spaces" })
+    .default("")
+    .meta({ description: "Image of the pods, with Node. Empty: that of the service probe." }),
+});
 
 const spec = z.strictObject({
   requires: requires.prefault({}).meta({
@@ -231,6 +240,10 @@ const spec = z.strictObject({
   canaries: canaries.prefault({}).meta({
     description:
       "Settings for the pods and objects that Firedrill creates. Use them if your cluster's policies go beyond Pod Security.",
+  }),
+  clientPaths: clientPaths.optional().meta({
+    description:
+      "Checks from pods that each API server accepts their tokens, that their nodes route a changed Service, and that a new name resolves. It creates a Service, and a pod on each of up to 10 nodes.",
   }),
   baseline: duration()
     .prefault("3s")

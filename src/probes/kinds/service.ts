@@ -135,6 +135,35 @@ export function probeImage({ image }: ServiceParams): string {
   return image === "" ? IMAGES.serviceProbe : image;
 }
 
+const here = { namespace: PROBES_NAMESPACE } as const;
+export const PROBING_POD_PERMISSIONS: readonly Permission[] = [
+  { verbs: ["list"], on: "nodes", purpose: say`find a node that the drill doesn't affect` },
+  {
+    verbs: ["get", "list", "create", "delete"],
+    on: "pods",
+    ...here,
+    purpose: say`run the probing pod`,
+  },
+  ...(["deployments", "configmaps"] as const).map((on) => ({
+    verbs: ["list"] as const,
+    on,
+    ...here,
+    purpose: say`remove the run's canaries`,
+  })),
+  {
+    verbs: ["get", "create"],
+    on: "pods/portforward",
+    ...here,
+    purpose: say`read the probing pod's samples`,
+  },
+  {
+    verbs: ["get"],
+    on: "serviceaccounts",
+    ...here,
+    name: "default",
+    purpose: say`wait until pods can be created in the namespace`,
+  },
+];
 const READ_SETTINGS: readonly Permission[] = [
   { verbs: ["list"], on: "poddisruptionbudgets", purpose: say`check PodDisruptionBudgets` },
   {
@@ -160,7 +189,6 @@ const READ_ROUTES: readonly Permission[] = (
   purpose: say`find the routes and Services that users take`,
   optional: true,
 }));
-const here = { namespace: PROBES_NAMESPACE } as const;
 
 /** The application as seen from a client pod. */
 export const service: ProbeKind = defineProbe({
@@ -200,32 +228,7 @@ export const service: ProbeKind = defineProbe({
               purpose: say`make sure that no Service routes real traffic to the probing pod`,
             } as const,
           ]),
-      { verbs: ["list"], on: "nodes", purpose: say`find a node that the drill doesn't affect` },
-      {
-        verbs: ["get", "list", "create", "delete"],
-        on: "pods",
-        ...here,
-        purpose: say`run the probing pod`,
-      },
-      ...(["deployments", "configmaps"] as const).map((on) => ({
-        verbs: ["list"] as const,
-        on,
-        ...here,
-        purpose: say`remove the run's canaries`,
-      })),
-      {
-        verbs: ["get", "create"],
-        on: "pods/portforward",
-        ...here,
-        purpose: say`read the probing pod's samples`,
-      },
-      {
-        verbs: ["get"],
-        on: "serviceaccounts",
-        ...here,
-        name: "default",
-        purpose: say`wait until pods can be created in the namespace`,
-      },
+      ...PROBING_POD_PERMISSIONS,
     ];
   },
   params: serviceParams,

@@ -253,6 +253,8 @@ const EVENT_LINES: { readonly [T in RemainingEvent]: Describe<T> | null } = {
   samples: null,
   "leader.seen": null,
   "leases.checked": null,
+  "paths.checked": null,
+  "paths.skipped": null,
   sentinel: null,
   "probes.stopped": null,
   "deadman.armed": null,

@@ -99,7 +99,7 @@ export function drillPermissions(
   });
 }
 
-function by(who: string, asked: readonly Permission[]): readonly AskedPermission[] {
+export function by(who: string, asked: readonly Permission[]): readonly AskedPermission[] {
   return asked.map((each) => ({ ...each, by: who }));
 }
 
@@ -143,7 +143,10 @@ function cleanupPermissions(
  * Resolves a permission's namespace. A run's own namespace has a new name each time, so its
  * permissions must be cluster-wide.
  */
-function resolveNamespace(asked: AskedPermission, namespace: string | null): AskedPermission {
+export function resolveNamespace(
+  asked: AskedPermission,
+  namespace: string | null,
+): AskedPermission {
   // A scratch namespace lives only during the run, so no Role can be put into it.
   if (asked.namespace?.startsWith(SCRATCH_PREFIX) === true)
     return { ...asked, namespace: undefined };
@@ -199,7 +202,7 @@ export async function missingPermissions(
   );
 }
 
-async function describeRefused(
+export async function describeRefused(
   asked: readonly ReasonedAccess<Permission>[],
   { permissions }: Pick<Target, "permissions">,
   signal: AbortSignal,

@@ -55,13 +55,21 @@ export function listVictimNodes(
 }
 
 /** A process that ends closes its connections. An API server without its etcd just hangs. */
-export function closesConnections({ breaks }: StepIntent): boolean {
-  const hits = breaks.flatMap((op) => opFacts(op).fault?.(op) ?? []);
-  return (
-    hits.length > 0 &&
-    hits.every(
-      (hit) =>
-        "harm" in hit && hit.etcd !== true && ["killed", "stopped", "drained"].includes(hit.harm),
-    )
-  );
+export function closesConnections(fault: StepIntent): boolean {
+  const hits = listHits(fault);
+  return hits.length > 0 && hits.every((hit) => endsProcess(hit) && !hitsEtcd(hit));
+}
+
+type FaultHit = ReturnType<typeof listHits>[number];
+
+export function listHits({ breaks }: StepIntent) {
+  return breaks.flatMap((op) => opFacts(op).fault?.(op) ?? []);
+}
+
+export function endsProcess(hit: FaultHit): boolean {
+  return "harm" in hit && ["killed", "stopped", "drained"].includes(hit.harm);
+}
+
+export function hitsEtcd(hit: FaultHit): boolean {
+  return "harm" in hit && hit.etcd === true;
 }

@@ -11,13 +11,16 @@ import type { DrillStep, Playbook } from "../../core/playbook.ts";
 export const MAX_ONSET_MS = 60_000;
 /** Time to see that a recovery right at the limit is steady. */
 const STEADY_MS = 15_000;
-/**
- * How much longer a real cluster's fault may stay in while no request fails. A step's allowance
- * covers it.
- */
-export const CONFIRM_MS = 15_000;
 /** The runner's undo has to begin before the timer's. */
 export const UNDO_LEAD_MS = 30_000;
+
+/**
+ * How much longer a real cluster's fault may stay in while no request fails. A step's allowance
+ * covers it. The clients' paths take longer to judge than a probe.
+ */
+export function confirmMs({ clientPaths }: Playbook): number {
+  return clientPaths === undefined ? 15_000 : 25_000;
+}
 
 /** `down` names all that this fault, and those that are still in, take out of service. */
 export function resolveGoal(

@@ -2,14 +2,11 @@ import type { Plan } from "../../core/plan.ts";
 import { describeSuppliedPart } from "../../core/planning/supplied-part.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { messageText } from "../../text/say.ts";
-import { CONFIRM_MS } from "./goal.ts";
+import { confirmMs } from "./goal.ts";
 
 /** All that the author didn't write. */
-export function listSupplied({
-  supplied,
-  method,
-  guards,
-}: Playbook): Pick<Plan, "suppliedParts" | "supplied"> {
+export function listSupplied(playbook: Playbook): Pick<Plan, "suppliedParts" | "supplied"> {
+  const { supplied, method, guards } = playbook;
   const isStretched = method.some(
     (step) => step.kind === "drill" && step.holdUntil === "until-recovered",
   );
@@ -17,7 +14,7 @@ export function listSupplied({
     (step) => step.kind === "drill" && step.holdUntil === "confirmed",
   );
   const parts = [...(supplied?.parts ?? [])];
-  if (isConfirmed) parts.push({ kind: "confirmation", upToMs: CONFIRM_MS });
+  if (isConfirmed) parts.push({ kind: "confirmation", upToMs: confirmMs(playbook) });
   for (const { probe, downForMs } of isStretched ? guards.stopWhen : [])
     parts.push({ kind: "guard", probe, downForMs });
   for (const { watcher } of supplied?.unwatched ?? [])

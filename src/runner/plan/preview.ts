@@ -6,6 +6,7 @@ import type { TargetFacts } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { wallNow } from "../../util/clock.ts";
 import { checkPrecautions } from "../claim.ts";
+import { previewClientPaths } from "../client-paths/survey.ts";
 import { askFeatures } from "../guards/ask-features.ts";
 import { checkCredentials } from "../guards/credential-guards.ts";
 import {
@@ -96,6 +97,7 @@ export async function previewRun(
       checkMeasurable(part.playbook, registry, part.target, signal),
     )),
     ...(await previewServiceProbes(probing, signal)),
+    ...(await previewClientPaths(probing, signal)),
     ...(await planProgramPods(probing, signal)).findings,
     ...(await askFeatures((each) => each.preview?.(playbook, signal))),
   ];

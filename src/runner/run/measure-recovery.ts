@@ -71,7 +71,7 @@ export async function measureRecovery(
     checkAfter(options, context, journal, isFaultLeft, hopeless, giveUp),
   );
   await lastDataCheck(context, measure);
-  await context.nodeLeases?.finish(!isCutShort(), signal);
+  await finishBystanders(context, !isCutShort(), { signal, byUser });
   const isAccepted = listExcusedProbes(playbook).size > 0;
   const leftMs = (): number | null => {
     if (isCutShort()) return null;
@@ -82,4 +82,14 @@ export async function measureRecovery(
   await withGrace(byUser, graceMs, (giveUp) =>
     reportStillDown(context, { leftMs, isAccepted, isConfirmed, giveUp }),
   );
+}
+
+async function finishBystanders(
+  { nodeLeases, clientPaths }: StepContext,
+  mayWait: boolean,
+  { signal, byUser }: Pick<StopConditions, "signal" | "byUser">,
+): Promise<void> {
+  await nodeLeases?.finish(mayWait, signal);
+  // Only the user may end this wait: a guard takes the stopped probes for an outage.
+  await clientPaths?.finish(mayWait, byUser);
 }

@@ -1,5 +1,6 @@
 import type { StepIntent } from "../../core/records/event.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
+import { watchClientPaths } from "../client-paths/watch.ts";
 import { keepProbingPods } from "../measuring/late-samples.ts";
 import { type Measuring, startMeasuring } from "../measuring/measuring.ts";
 import { placeProgramPods } from "../measuring/program-pods.ts";
@@ -12,7 +13,7 @@ import type { RunHooks, RunReferee, StartedRun } from "./observer.ts";
 
 export interface Probing
   extends Prepared,
-    Pick<StepContext, "playbook" | "shell" | "open" | "nodeLeases"> {
+    Pick<StepContext, "playbook" | "shell" | "open" | "nodeLeases" | "clientPaths"> {
   readonly measure: Measuring;
   readonly referee: RunReferee | undefined;
   /** Emits "changed" when the cluster is acted on or seen to change. */
@@ -45,6 +46,7 @@ export async function startProbing(
     signal,
   );
   keepProbingPods(options.home, runId, playbook.probes);
+  const clientPaths = await watchClientPaths({ ...shared, playbook, plan }, instruments, signal);
   await nodeLeases?.baseline(signal);
   const open: StepIntent[] = [];
   const referee = await hooks.find((each) => each.referee)?.referee?.({ playbook, target, open });
@@ -60,5 +62,15 @@ export async function startProbing(
     signal,
   );
   instruments.use(measure);
-  return { ...prepared, playbook, shell, open, nodeLeases, measure, referee, attention };
+  return {
+    ...prepared,
+    playbook,
+    shell,
+    open,
+    nodeLeases,
+    clientPaths,
+    measure,
+    referee,
+    attention,
+  };
 }

@@ -18,7 +18,7 @@ export function createStepContext(
 ): StepContext {
   const { registry, adapters } = options;
   const { playbook, target, plan, residue, shell, open } = probing;
-  const { nodeLeases, measure, referee, attention } = probing;
+  const { nodeLeases, clientPaths, measure, referee, attention } = probing;
   const { kube, machines, disks } = target;
   const outputs: StepContext["outputs"] = new Map();
   const onAct = (): void => {
@@ -38,6 +38,7 @@ export function createStepContext(
     outputs,
     watch,
     nodeLeases,
+    clientPaths,
     live: measure.live,
     shell,
     adapters,

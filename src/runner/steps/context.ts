@@ -11,6 +11,7 @@ import type { Residue, Target } from "../../core/target/target.ts";
 import type { Json } from "../../util/json.ts";
 import type { ActContext } from "../acts.ts";
 import type { Adapters } from "../adapters.ts";
+import type { PathWatch } from "../client-paths/watch.ts";
 import type { Live } from "../live.ts";
 import type { KeyFollower } from "../measuring/follow-keys.ts";
 import type { LeaseWatch } from "../node-leases/watch.ts";
@@ -34,6 +35,7 @@ export interface StepContext extends ActContext {
   readonly watch: Watch;
   readonly keyFollowers?: readonly KeyFollower[];
   readonly nodeLeases?: LeaseWatch | undefined;
+  readonly clientPaths?: PathWatch | undefined;
   readonly live: Live;
   readonly shell: {
     readonly surroundings: Surroundings;

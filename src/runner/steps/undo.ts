@@ -72,6 +72,7 @@ export async function undoByName(
   if (intent === undefined) return null;
   await recheckCuts(context, [intent], signal);
   context.nodeLeases?.beforeUndo(intent);
+  context.clientPaths?.endTrial();
   const undone = await undoStep(context, runId, intent);
   open.splice(open.indexOf(intent), 1);
   concluded();

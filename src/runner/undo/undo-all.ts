@@ -8,6 +8,7 @@ import { repeatPostponedProofs, unblockUndos, undoStep } from "./undo.ts";
 export async function undoAll(context: StepContext): Promise<boolean> {
   let broken = false;
   for (const intent of context.open) context.nodeLeases?.beforeUndo(intent);
+  context.clientPaths?.endTrial();
   await unblockUndos(context, context.open.toReversed());
   for (
     let intent: StepIntent | undefined = context.open.at(-1);

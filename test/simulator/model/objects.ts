@@ -26,7 +26,7 @@ export function workload(namespace: string, name: string, labels: Labels, replic
   return { metadata: { name, namespace, labels }, spec };
 }
 
-export function addObjects({ kube, network }: Cluster): void {
+export function addObjects({ kube, network, members }: Cluster): void {
   const put = (resource: KubeResource, object: KubeObject & Record<string, unknown>) =>
     kube.put(resource, object);
   // The fake's own workloads know no scheduler or kubelet, so only its static pods stay.
@@ -52,6 +52,11 @@ export function addObjects({ kube, network }: Cluster): void {
   }
   for (const name of ["default", "kube-system", "velero", "argocd"])
     put("namespaces", { metadata: { name } });
+  put("endpointslices", {
+    metadata: { namespace: "default", name: "kubernetes" },
+    ports: [{ port: 6443 }],
+    endpoints: Array.from({ length: members }, (_, n) => ({ addresses: [`${network}.${n + 1}`] })),
+  });
   const web = { app: "web" };
   const metadata = { namespace: "demo", name: "web" };
   put("deployments", workload("demo", "web", web, 4));

@@ -54,6 +54,14 @@ export const HEALTHY = {
   kubeletServers: {} as Readonly<Record<string, string>>,
   /** Until the kubelet of w-1 renews its lease again, once it could. */
   kubeletRetryMs: 0,
+  /** By a node's kube-proxy or "dns", the only control plane whose API server it knows. */
+  watcherServers: {} as Readonly<Record<string, string>>,
+  /** Those of them that see no change to a Service. */
+  stuckWatchers: [] as readonly string[],
+  /** Control planes whose API server rejects pods' tokens. */
+  serversWithOtherKey: [] as readonly string[],
+  /** Nodes that can't start a client pod. */
+  nodesWithoutImage: [] as readonly string[],
   podsPerNode: 110,
   nodeGraceMs: 40_000,
   /** Until pods leave a lost node. The shipped limits assume less than Kubernetes' 5 min. */

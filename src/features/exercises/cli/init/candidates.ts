@@ -29,6 +29,8 @@ export function listCandidates(
       ? say`Run it on a staging cluster (firedrill init --for cluster:STAGING), or on a disposable one: firedrill run ${shipped}`
       : say`To try it on a disposable cluster: firedrill run ${shipped}`,
   });
+  // Checking the clients' paths creates pods and a Service.
+  const withoutClientPods = isProduction && { set: { clientPaths: "false" } };
   return [
     {
       shipped: "etcd/backup-rehearsal",
@@ -51,20 +53,24 @@ export function listCandidates(
     { shipped: "kubernetes/scheduler-crash", assumption: say`A standby scheduler takes over.` },
     {
       ...essential("etcd/leader-stop"),
+      ...withoutClientPods,
       assumption: say`Writes continue while an etcd member is stopped.`,
     },
     // On k3s and RKE2, an API server only fails together with the rest of its server.
     capabilities.has("server") && !capabilities.has("kubeProcess")
       ? {
           ...essential("kubernetes/server-crash"),
+          ...withoutClientPods,
           assumption: say`The other servers take over when a control plane server crashes.`,
         }
       : {
           ...essential("kubernetes/apiserver-crash"),
+          ...withoutClientPods,
           assumption: say`The load balancer routes around a dead API server.`,
         },
     {
       shipped: "static-pods/etcd-leader-crash",
+      ...withoutClientPods,
       assumption: say`No acknowledged write is lost when the etcd leader dies.`,
     },
     {

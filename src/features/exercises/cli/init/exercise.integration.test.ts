@@ -34,6 +34,9 @@ test.each(["staging", "production"] as const)(
     const names = playbooks.map(({ name }) => name);
     expect(playbooks[0]?.parameters["backup"]?.value).toBe("/backups");
     expect(names).toEqual(expect.arrayContaining(["etcd-member-stop", "apiserver-kill"]));
+    expect(playbooks.some(({ clientPaths }) => clientPaths !== undefined)).toBe(
+      environment === "staging",
+    );
     const summary = printLines(draft.summary, ENGLISH);
     for (const shipped of ["workloads/node-drain", "kubernetes/restore"]) {
       const name = storedName(shipped);

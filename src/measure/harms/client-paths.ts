@@ -1,0 +1,113 @@
+// Paths of the cluster's own clients that broke, and those that a run could not check.
+import type { Harm } from "../../core/harm.ts";
+import {
+  type BrokenPath,
+  CLIENT_PATHS,
+  type PathGroup,
+  type PathsChecked,
+} from "../../core/records/client-paths.ts";
+import { hasRule } from "../../core/records/rules.ts";
+import { sentence } from "../../text/layout.ts";
+import { joinNames, joinTexts } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { Collected } from "../fold/collect.ts";
+import { faultText } from "../fold/fault-text.ts";
+import { joinSentences } from "../fold/words.ts";
+import type { Evidence } from "../recovery.ts";
+
+export function listBrokenPaths(
+  checks: readonly PathsChecked[],
+  { windows, rules }: Evidence,
+): readonly Harm<Text>[] {
+  if (!hasRule(rules, "clientPaths")) return [];
+  return checks.flatMap(({ step, phase, broken }) => {
+    const window = windows.find(({ stepId }) => stepId === step);
+    const when =
+      phase === "after" || window === undefined
+        ? say`after the drill`
+        : say`after ${faultText(window)}`;
+    return broken.map(
+      (each): Harm<Text> => ({
+        kind: "broken-path",
+        subject: CLIENT_PATHS,
+        step,
+        durationMs: each.brokenMs,
+        count: each.names.length,
+        ...(each.isStillBroken && (phase === "after" ? { lasts: true } : { untilUndo: true })),
+        summary: joinSentences(describeBroken(each, when), advise(each, phase)),
+      }),
+    );
+  });
+}
+
+function describeBroken({ path, names, brokenMs }: BrokenPath, when: Text): Text {
+  const [where, time] = [joinNames(names), formatDuration(brokenMs)];
+  switch (path) {
+    case "token":
+      return say`Pods could not authenticate to the API server on ${where} for ${time} ${when}.`;
+    case "route":
+      return say`Services were frozen on ${where}: a changed Service was not routed for ${time} ${when}.`;
+    case "dns":
+      return say`A Service's new name did not resolve in pods on ${where} for ${time} ${when}.`;
+  }
+}
+
+function advise({ path }: PathGroup, phase: PathsChecked["phase"]): Text {
+  switch (path) {
+    case "token":
+      return say`Compare the API servers' service account keys, issuers and serving certificates.`;
+    case "route":
+      return phase === "after"
+        ? say`Check the log of kube-proxy, or of the network plugin that replaces it, and restart it.`
+        : say`Check that kube-proxy, or the network plugin that replaces it, reaches the API through a load balancer.`;
+    case "dns":
+      return phase === "after"
+        ? say`Check the logs of the cluster's DNS pods, and restart them.`
+        : say`Check where the cluster's DNS pods run, and which API server they use.`;
+  }
+}
+
+export function namePaths({ path, names }: PathGroup): Text {
+  const where = joinNames(names);
+  switch (path) {
+    case "token":
+      return say`pods' tokens at the API server on ${where}`;
+    case "route":
+      return say`Service routes on ${where}`;
+    case "dns":
+      return say`new DNS names on ${where}`;
+  }
+}
+
+/** Null if the fault was long enough to decide every path. */
+export function describeUndecided({
+  undecided,
+}: PathsChecked): { readonly what: Text; readonly neededHoldMs: number } | null {
+  if (undecided.length === 0) return null;
+  const neededHoldMs = Math.max(...undecided.map((each) => each.neededHoldMs));
+  const time = formatDuration(Math.max(...undecided.map(({ brokenMs }) => brokenMs)));
+  const what = joinSentences(
+    sentence(say`${nameAllPaths(undecided)} had not worked for ${time} when the fault ended`),
+    say`To see whether they recover without the undo, hold the fault for ${formatDuration(neededHoldMs)}.`,
+  );
+  return { what, neededHoldMs };
+}
+
+export function pathCaveats({ paths, skippedPaths }: Collected): readonly Text[] {
+  const unanswered = paths
+    .filter(({ unknown }) => unknown.length > 0)
+    .map(({ phase, unknown }) =>
+      phase === "after"
+        ? say`${nameAllPaths(unknown)} after the drill, because no answer came`
+        : say`${nameAllPaths(unknown)} during the fault, because no answer came`,
+    );
+  return [
+    ...paths.flatMap((check) => describeUndecided(check)?.what ?? []),
+    ...[...skippedPaths, ...unanswered].map((what) => sentence(say`not checked: ${what}`)),
+  ];
+}
+
+export function nameAllPaths(groups: readonly PathGroup[]): Text {
+  return joinTexts(groups.map(namePaths), ";");
+}

@@ -1,0 +1,83 @@
+// Runs in a pod, and tries each path as that pod's application would.
+import { get as httpGet } from "node:http";
+import { get as httpsGet } from "node:https";
+import { checkServerIdentity, type TLSSocket } from "node:tls";
+import { orUnknown } from "../../util/attempt.ts";
+import {
+  type Address,
+  PAGE,
+  type PathQuestion,
+  type PathReply,
+  type PathState,
+  REQUEST_MS,
+} from "./protocol.ts";
+
+/** Each lookup may reach another DNS server. Eight miss one of two in 1 of 256 checks. */
+const LOOKUPS = 8;
+
+export interface PodSettings {
+  /** Read for each question, because the kubelet renews the token. */
+  readonly readCredentials: () => { readonly token: string; readonly ca: string };
+  /** The address that pods expect in an API server's certificate. */
+  readonly apiHost: string;
+  readonly resolvConf: string;
+  /** Must use a new source port each time. */
+  readonly resolveSrv: (name: string) => Promise<readonly unknown[]>;
+}
+
+export async function tryPaths(question: PathQuestion, pod: PodSettings): Promise<PathReply> {
+  const [servers, route, name] = await Promise.all([
+    question.servers && Promise.all(question.servers.map((server) => tryToken(server, pod))),
+    question.route && tryRoute(question.route),
+    question.name === undefined ? undefined : tryName(question.name, pod),
+  ]);
+  return { servers, route, name };
+}
+
+/** A 403 comes after authentication, so it shows that the token was accepted. */
+function tryToken(server: Address, { readCredentials, apiHost }: PodSettings): Promise<PathState> {
+  const { token, ca } = readCredentials();
+  return new Promise((resolve) => {
+    const request = httpsGet(
+      {
+        ...server,
+        path: "/api",
+        agent: false,
+        ca,
+        checkServerIdentity: (_, certificate) => checkServerIdentity(apiHost, certificate),
+        headers: { authorization: `Bearer ${token}` },
+        signal: AbortSignal.timeout(REQUEST_MS),
+      },
+      (response) => {
+        response.destroy();
+        if (response.statusCode === 401) resolve("broken");
+        else resolve([200, 403].includes(response.statusCode ?? 0) ? "ok" : "unknown");
+      },
+    ).on("error", () => {
+      const isDistrusted = (request.socket as TLSSocket | null)?.authorizationError != null;
+      resolve(isDistrusted ? "broken" : "unknown");
+    });
+  });
+}
+
+/** Reads the page, because a proxy on the way may accept any connection. */
+function tryRoute(address: Address): Promise<PathState> {
+  return new Promise((resolve) => {
+    httpGet({ ...address, agent: false, signal: AbortSignal.timeout(REQUEST_MS) }, (response) => {
+      let body = "";
+      response.on("data", (chunk: Buffer) => {
+        body += chunk.toString();
+      });
+      response.on("close", () => resolve(body === PAGE ? "ok" : "broken"));
+    }).on("error", () => resolve("broken"));
+  });
+}
+
+async function tryName(name: string, { resolvConf, resolveSrv }: PodSettings): Promise<PathState> {
+  const domain = /^search\s(?:.*\s)?svc\.(\S+)/m.exec(resolvConf)?.[1];
+  if (domain === undefined) return "unknown";
+  const answers = await Promise.all(
+    Array.from({ length: LOOKUPS }, () => orUnknown(resolveSrv(`${name}.${domain}`))),
+  );
+  return answers.every((records) => records !== null && records.length > 0) ? "ok" : "broken";
+}

@@ -1,0 +1,34 @@
+// How long a path may stay broken before it counts, and how long a run waits to find that out.
+
+import type { StepIntent } from "../../core/records/event.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { endsProcess, hitsEtcd, listHits } from "../node-leases/scope.ts";
+
+/** client-go's first five tries to watch again take up to 24 s. */
+export const RECONNECT_MS = 25_000;
+/**
+ * A watch may hang until its connection times out after 45 s, or until the kubelet restarts an API
+ * server that has lost its etcd, after 80 s.
+ */
+const HUNG_WATCH_MS = 120_000;
+/** After a long outage, client-go pauses for up to 60 s between tries. */
+export const AFTER_UNDO_MS = 90_000;
+/** Below the 40 s in which the victim's own node may turn NotReady. */
+export const MAX_HOLD_MS = 35_000;
+
+/**
+ * An API server that ends closes its clients' connections. One that has only lost its etcd doesn't,
+ * unless both are one process, as in k3s.
+ */
+export function allowedDuringMs(
+  faults: readonly StepIntent[],
+  view: ClusterView | undefined,
+): number {
+  const closesWatches = (fault: StepIntent): boolean => {
+    const hits = listHits(fault);
+    const stopsServer =
+      !hits.every(hitsEtcd) || view?.stopsTogether?.includes("apiserver") === true;
+    return hits.length > 0 && hits.every(endsProcess) && stopsServer;
+  };
+  return faults.every(closesWatches) ? RECONNECT_MS : HUNG_WATCH_MS;
+}

@@ -1,0 +1,114 @@
+// One check for each path of each pod, and what their readings add up to.
+
+import {
+  type BrokenPath,
+  type ClientPath,
+  PATHS,
+  type PathGroup,
+  type PathsChecked,
+} from "../../core/records/client-paths.ts";
+import type { PathState } from "../../probes/client-paths/protocol.ts";
+import { groupBy } from "../../util/group-by.ts";
+
+/** Added to a suggested hold, for the API to take the change and the pods to be asked. */
+const HOLD_MARGIN_MS = 15_000;
+
+export interface PathCheck {
+  readonly path: ClientPath;
+  /** The node of the pod that tries it. */
+  readonly node: string;
+  /** The API server for a token, otherwise the node. */
+  readonly subject: string;
+  /** The last reading that showed something. */
+  state: PathState;
+  brokenMs: number;
+}
+
+export function listChecks(nodes: readonly string[], servers: readonly string[]): PathCheck[] {
+  return nodes.flatMap((node) =>
+    PATHS.flatMap((path) =>
+      (path === "token" ? servers : [node]).map((subject) => resetCheck({ path, node, subject })),
+    ),
+  );
+}
+
+export function resetCheck(check: Pick<PathCheck, "path" | "node" | "subject">): PathCheck {
+  return { ...check, state: "unknown", brokenMs: 0 };
+}
+
+/** `spanMs` is the time that the reading stands for. */
+export function noteReading(check: PathCheck, state: PathState, spanMs: number): void {
+  if (state === "unknown") return;
+  check.state = state;
+  if (state === "broken") check.brokenMs += spanMs;
+}
+
+/**
+ * Whether the baseline lets a check be judged. A token that one server accepts is valid, so another
+ * server that rejects it is at fault.
+ */
+export function isJudgeable(check: PathCheck, baseline: readonly PathCheck[]): boolean {
+  if (check.path !== "token" || check.state !== "broken") return check.state === "ok";
+  return baseline.some(
+    ({ path, node, state }) => path === "token" && node === check.node && state === "ok",
+  );
+}
+
+export function summarizeChecks(
+  checks: readonly PathCheck[],
+  allowedMs: number,
+  phase: PathsChecked["phase"],
+): Omit<PathsChecked, "step"> {
+  const overdue = checks.filter(({ brokenMs }) => brokenMs >= allowedMs);
+  // The first overdue check ends the wait, while others of its path may be one reading behind.
+  const broken = checks.filter(
+    (check) =>
+      overdue.includes(check) ||
+      (check.state === "broken" && overdue.some(({ path }) => path === check.path)),
+  );
+  const others = checks.filter((check) => !broken.includes(check));
+  const working = others.filter(({ state }) => state === "ok");
+  // After the undo, a check stays undecided only if its pod stopped answering.
+  const undecided = others.filter(({ state }) => state === "broken" && phase === "fault");
+  const unknown = others.filter((check) => !working.includes(check) && !undecided.includes(check));
+  const neededHoldMs = allowedMs + HOLD_MARGIN_MS;
+  return {
+    phase,
+    working: groupChecks(working),
+    broken: groupBroken(broken),
+    undecided: groupBroken(undecided).map((group) => ({ ...group, neededHoldMs })),
+    unknown: groupChecks(withoutShown(unknown, working)),
+  };
+}
+
+/** One pod's token is enough to show that a server accepts tokens. */
+export function withoutShown(
+  checks: readonly PathCheck[],
+  shown: readonly PathCheck[],
+): readonly PathCheck[] {
+  return checks.filter(
+    ({ path, subject }) => !shown.some((each) => each.path === path && each.subject === subject),
+  );
+}
+
+/** The server that rejects most tokens comes first: the others reject only those that it signed. */
+export function groupChecks(checks: readonly PathCheck[]): readonly PathGroup[] {
+  return PATHS.flatMap((path) => {
+    const own = checks.filter((check) => check.path === path);
+    const names = [...groupBy(own, ({ subject }) => subject)]
+      .toSorted(([, a], [, b]) => b.length - a.length)
+      .map(([name]) => name);
+    return names.length === 0 ? [] : [{ path, names }];
+  });
+}
+
+function groupBroken(checks: readonly PathCheck[]): readonly BrokenPath[] {
+  return groupChecks(checks).map((group) => {
+    const own = checks.filter(({ path }) => path === group.path);
+    return {
+      ...group,
+      brokenMs: Math.round(Math.max(...own.map(({ brokenMs }) => brokenMs))),
+      isStillBroken: own.some(({ state }) => state === "broken"),
+    };
+  });
+}

@@ -1,0 +1,163 @@
+// The client pods and their Service: starts them, and asks them until their paths work.
+
+import { canarySettings } from "../../core/kube/canaries.ts";
+import { type KubeClient, runLabel } from "../../core/kube/client.ts";
+import { type ClientPod, startClientPod } from "../../probes/client-paths/pod.ts";
+import type { PathState } from "../../probes/client-paths/protocol.ts";
+import { joinNames } from "../../text/lists.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
+import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import { groupBy } from "../../util/group-by.ts";
+import type { ResourceStack } from "../../util/resource-stack.ts";
+import type { ServiceContext } from "../measuring/service-probes.ts";
+import { type CanaryService, createCanaryService } from "./canary-service.ts";
+import { noteReading, type PathCheck } from "./checks.ts";
+import {
+  type ApiServer,
+  CONTROL_PLANE_TOLERATIONS,
+  explainFailure,
+  type Survey,
+} from "./survey.ts";
+
+const START_MS = 60_000;
+/** Added to the run's limit, for the checks that follow its undo. */
+const SILENCE_MS = 900_000;
+/** The time that a change has to reach the nodes before they are asked. */
+const SETTLE_MS = { first: 1000, later: 2000 };
+/** A longer pause between two readings says nothing about the time in between. */
+const MAX_SPAN_MS = 10_000;
+
+export interface Clients {
+  readonly nodes: readonly string[];
+  /**
+   * Changes the Service, and updates the checks until all work or `goesOn` is false. Only the
+   * signal makes it throw.
+   */
+  readonly follow: (
+    checks: readonly PathCheck[],
+    goesOn: () => boolean,
+    signal: AbortSignal,
+  ) => Promise<void>;
+}
+
+export interface Starting extends ServiceContext {
+  readonly runId: string;
+  readonly kube: KubeClient;
+  readonly survey: Survey;
+  readonly instruments: ResourceStack;
+  readonly onUnchecked: (why: Text) => void;
+}
+
+/** Null if no pod started. */
+export async function startClients(
+  starting: Starting,
+  signal: AbortSignal,
+): Promise<Clients | null> {
+  const { kube, runId, survey } = starting;
+  const labels = { "firedrill.dev/client": runLabel(runId) };
+  const pods = await startPods(starting, labels, signal);
+  const [first, ...others] = pods;
+  if (first === undefined) return null;
+  const service = await createCanaryService(kube, runId, [first, ...others], labels, signal);
+  return {
+    nodes: pods.map(({ node }) => node),
+    follow: createFollower(service, pods, survey.servers),
+  };
+}
+
+async function startPods(
+  { playbook, target, adapters, runId, kube, survey, instruments, onUnchecked }: Starting,
+  labels: Readonly<Record<string, string>>,
+  signal: AbortSignal,
+): Promise<readonly ClientPod[]> {
+  const connection = target.connection().kube;
+  if (connection === null) return [];
+  const settings = canarySettings(kube);
+  const tolerations = [...CONTROL_PLANE_TOLERATIONS, ...(settings.tolerations ?? [])];
+  const request = {
+    kube: { ...kube, canaries: { ...settings, tolerations } },
+    connection,
+    runId,
+    labels,
+    image: playbook.clientPaths?.image ?? "",
+    silenceMs: playbook.guards.maxDurationMs + SILENCE_MS,
+  };
+  const start = adapters?.startClientPod ?? startClientPod;
+  using limit = deadline(say`starting the probing pod`, START_MS, signal);
+  // All must settle first, or a pod could be created after the run's clean-up.
+  const results = await Promise.allSettled(
+    survey.nodes.map(async (node) =>
+      instruments.use(await start({ ...request, node }, limit.signal)),
+    ),
+  );
+  const failures = results.flatMap((result, index) =>
+    result.status === "rejected"
+      ? [{ node: survey.nodes[index] ?? "", why: explainFailure(result.reason, signal) }]
+      : [],
+  );
+  for (const same of groupBy(failures, ({ why }) => messageText(why)).values()) {
+    const nodes = joinNames(same.map(({ node }) => node));
+    onUnchecked(say`pods' tokens, Service routes and DNS on ${nodes}: ${same[0]?.why ?? ""}`);
+  }
+  return results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
+}
+
+function createFollower(
+  service: CanaryService,
+  pods: readonly ClientPod[],
+  servers: readonly ApiServer[],
+): Clients["follow"] {
+  const version = { route: 0, name: 0 };
+  return async (checks, goesOn, signal) => {
+    version.route += 1;
+    const listOpen = (): readonly PathCheck[] => checks.filter(({ state }) => state !== "ok");
+    /** Time counts only while the API takes the change. */
+    let countedUntilMs: number | null = null;
+    while (listOpen().length > 0 && goesOn()) {
+      // DNS caches the answer that a name doesn't exist, so each try needs a new one.
+      if (listOpen().some(({ path }) => path === "dns")) version.name += 1;
+      const changed = await orUnknown(service.change({ ...version }, signal));
+      const fromMs: number = countedUntilMs ?? monoMs();
+      await sleep(countedUntilMs === null ? SETTLE_MS.first : SETTLE_MS.later, signal);
+      countedUntilMs = changed === null ? null : monoMs();
+      if (changed === null) continue;
+      const spanMs = Math.min(monoMs() - fromMs, MAX_SPAN_MS);
+      await Promise.all(
+        pods.map(async (pod) => {
+          const own = listOpen().filter(({ node }) => node === pod.node);
+          const readings = await askPod(pod, own, servers, changed, signal);
+          if (!signal.aborted)
+            for (const [check, state] of readings) noteReading(check, state, spanMs);
+        }),
+      );
+    }
+  };
+}
+
+async function askPod(
+  pod: ClientPod,
+  checks: readonly PathCheck[],
+  all: readonly ApiServer[],
+  { route, name }: Awaited<ReturnType<CanaryService["change"]>>,
+  signal: AbortSignal,
+): Promise<readonly (readonly [PathCheck, PathState])[]> {
+  if (checks.length === 0) return [];
+  const servers = all.filter((server) =>
+    checks.some(({ path, subject }) => path === "token" && subject === server.name),
+  );
+  const question = {
+    servers: servers.map(({ host, port }) => ({ host, port })),
+    ...(checks.some(({ path }) => path === "route") && { route }),
+    ...(checks.some(({ path }) => path === "dns") && { name }),
+  };
+  const reply = await orUnknown(pod.ask(question, signal));
+  return checks.map((check) => {
+    const states = {
+      token: reply?.servers?.[servers.findIndex((server) => server.name === check.subject)],
+      route: reply?.route,
+      dns: reply?.name,
+    };
+    return [check, states[check.path] ?? "unknown"];
+  });
+}

@@ -1,0 +1,192 @@
+// Checks the paths of the cluster's own clients before the first fault, during each fault to
+// survive, and after the last undo. Firedrill's own kubeconfig uses none of them.
+
+import type { PathsChecked } from "../../core/records/client-paths.ts";
+import type { StepIntent } from "../../core/records/event.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { nameAllPaths, namePaths } from "../../measure/harms/client-paths.ts";
+import { joinNames } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
+import { bestEffort } from "../../util/attempt.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { ResourceStack } from "../../util/resource-stack.ts";
+import { appendIfPossible } from "../acts.ts";
+import type { ServiceContext } from "../measuring/service-probes.ts";
+import { listRiskySteps, listVictimNodes } from "../node-leases/scope.ts";
+import type { Watch } from "../watch/watch.ts";
+import { AFTER_UNDO_MS, allowedDuringMs, MAX_HOLD_MS, RECONNECT_MS } from "./allowance.ts";
+import {
+  groupChecks,
+  isJudgeable,
+  listChecks,
+  type PathCheck,
+  resetCheck,
+  summarizeChecks,
+  withoutShown,
+} from "./checks.ts";
+import { type Clients, startClients } from "./clients.ts";
+import { explainFailure, findCheckedCluster, surveyCluster } from "./survey.ts";
+
+const BASELINE_MS = 15_000;
+/** After the undo, the wait for a pod or a server that gives no answer at all. */
+const MAX_SILENCE_MS = 60_000;
+
+interface Run {
+  readonly watch: Pick<Watch, "lastView">;
+  readonly open: readonly StepIntent[];
+}
+
+export interface PathWatch extends AsyncDisposable {
+  readonly onInjected: (run: Run, intent: StepIntent) => void;
+  /** Whether a longer hold would tell more. */
+  readonly needsTime: () => boolean;
+  /** Journals what the last fault has shown. Call it before an undo, and before the next fault. */
+  readonly endTrial: () => void;
+  /** Checks that every path works again. */
+  readonly finish: (mayWait: boolean, signal: AbortSignal) => Promise<void>;
+}
+
+interface Watching extends ServiceContext {
+  readonly runId: string;
+  readonly journal: Journal;
+}
+
+/** Starts the pods and takes the baseline. Undefined if nothing can be checked. */
+export async function watchClientPaths(
+  context: Watching,
+  instruments: ResourceStack,
+  signal: AbortSignal,
+): Promise<PathWatch | undefined> {
+  const { journal } = context;
+  const kube = findCheckedCluster(context);
+  if (kube === null) return undefined;
+  const onUnchecked = (what: Text): void =>
+    void journal.append({ type: "paths.skipped", data: recordField("what", what) });
+  try {
+    const survey = await surveyCluster(context, kube, signal);
+    noteEvidence(
+      journal,
+      say`starting pods on ${joinNames(survey.nodes)}, to check their tokens, Service routes and DNS`,
+    );
+    const clients = await startClients(
+      { ...context, kube, survey, instruments, onUnchecked },
+      signal,
+    );
+    if (clients === null) return undefined;
+    if (survey.otherNodes.length > 0)
+      onUnchecked(say`Service routes and DNS on ${joinNames(survey.otherNodes)}, which got no pod`);
+    if (survey.servers.length === 0)
+      onUnchecked(say`pods' tokens, because the Service "kubernetes" has no endpoints`);
+    const checks = listChecks(
+      clients.nodes,
+      survey.servers.map(({ name }) => name),
+    );
+    const untilMs = journal.nowMs() + BASELINE_MS;
+    await clients.follow(checks, () => journal.nowMs() < untilMs, signal);
+    const judged = checks.filter((check) => isJudgeable(check, checks));
+    for (const group of groupChecks(withoutShown(checks, judged)))
+      onUnchecked(say`${namePaths(group)}, which didn't work before the drill`);
+    return instruments.use(followFaults(context, clients, judged));
+  } catch (error) {
+    onUnchecked(say`pods' tokens, Service routes and DNS: ${explainFailure(error, signal)}`);
+    return undefined;
+  }
+}
+
+function noteEvidence(journal: Journal, text: Text): void {
+  appendIfPossible(journal, {
+    type: "note",
+    data: { kind: "evidence", ...recordField("text", text) },
+  });
+}
+
+interface Trial {
+  readonly step: string;
+  readonly checks: readonly PathCheck[];
+  readonly allowedMs: number;
+  readonly startedAtMs: number;
+  readonly ending: AbortController;
+}
+
+function followFaults(
+  { playbook, registry, journal }: Watching,
+  clients: Clients,
+  baseline: readonly PathCheck[],
+): PathWatch {
+  const risky = listRiskySteps(playbook, registry);
+  let trial: Trial | null = null;
+  let lastStep: string | null = null;
+  let following: Promise<void> = Promise.resolve();
+  const record = (data: PathsChecked): void => {
+    appendIfPossible(journal, { type: "paths.checked", data });
+    if (data.working.length === 0) return;
+    const paths = nameAllPaths(data.working);
+    noteEvidence(
+      journal,
+      data.phase === "fault"
+        ? say`working during the fault: ${paths}`
+        : say`working after the drill: ${paths}`,
+    );
+  };
+  const endTrial = (): void => {
+    if (trial === null) return;
+    trial.ending.abort();
+    record({ step: trial.step, ...summarizeChecks(trial.checks, trial.allowedMs, "fault") });
+    trial = null;
+  };
+  return {
+    onInjected: (run, intent) => {
+      lastStep = intent.step;
+      const faults = run.open.filter(({ name }) => risky.has(name));
+      const isKnown = faults.every(({ name }) => risky.get(name) === "known");
+      if (intent.goal !== "survive" || !risky.has(intent.name) || !isKnown) return;
+      const down = faults.flatMap(({ victims }) => victims);
+      const view = run.watch.lastView()?.view;
+      const victims = listVictimNodes(down, view);
+      const checks = baseline
+        .filter(({ node, subject }) => !victims.has(node) && !victims.has(subject))
+        .map(resetCheck);
+      const ending = new AbortController();
+      const allowedMs = allowedDuringMs(faults, view);
+      trial = { step: intent.step, checks, allowedMs, startedAtMs: journal.nowMs(), ending };
+      // A pod's link takes one question at a time.
+      following = following.then(() =>
+        bestEffort(clients.follow(checks, () => !ending.signal.aborted, ending.signal)),
+      );
+    },
+    needsTime: () =>
+      trial !== null &&
+      journal.nowMs() - trial.startedAtMs < MAX_HOLD_MS &&
+      trial.checks.some(({ state }) => state !== "ok") &&
+      trial.checks.every(({ brokenMs }) => brokenMs < RECONNECT_MS),
+    endTrial,
+    finish: async (mayWait, signal) => {
+      endTrial();
+      await following;
+      if (!mayWait || lastStep === null || baseline.length === 0) return;
+      noteEvidence(
+        journal,
+        say`waiting up to ${formatDuration(AFTER_UNDO_MS)} for pods' tokens, Service routes and DNS to work`,
+      );
+      const checks = baseline.map(resetCheck);
+      const startedAtMs = journal.nowMs();
+      const isOpen = ({ state, brokenMs }: PathCheck): boolean => {
+        const waitedMs = journal.nowMs() - startedAtMs;
+        if (state === "unknown") return waitedMs < MAX_SILENCE_MS;
+        return (
+          state === "broken" &&
+          brokenMs < AFTER_UNDO_MS &&
+          waitedMs < AFTER_UNDO_MS + MAX_SILENCE_MS
+        );
+      };
+      // A stop only ends the wait: what is still open is reported as not checked.
+      await bestEffort(clients.follow(checks, () => checks.some(isOpen), signal));
+      record({ step: lastStep, ...summarizeChecks(checks, AFTER_UNDO_MS, "after") });
+    },
+    [Symbol.asyncDispose]: async () => {
+      trial?.ending.abort();
+      await following;
+    },
+  };
+}
