@@ -278,6 +278,11 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   readonly proves: "state" | "event";
   /** Replaces the repeated proof, if that can't tell. Names what is left, or returns null. */
   readonly findRemains?: (before: Json, now: Json, state: S, params: z.output<P>) => Text | null;
+  /**
+   * For an undo that restarts members without putting files back: whether they still need that.
+   * It may say no only on positive evidence.
+   */
+  readonly needsRestart?: (context: ReadContext, state: S, params: z.output<P>) => Promise<boolean>;
   /** Judges the step's hold. Null leaves the first proof standing. */
   readonly proveHold?: (
     held: Held,
@@ -351,6 +356,7 @@ export interface BoundDrill {
     history?: BackupHistory,
   ) => Proof;
   readonly findRemains: (before: Json, now: Json, state: Json) => Text | null;
+  readonly needsRestart: (context: ReadContext, state: Json) => Promise<boolean>;
   readonly findLeak: (context: ReadContext, state: Json) => Promise<Text | null>;
   readonly proveHold:
     | ((held: Held, state: Json, evidence: readonly Json[]) => HoldProof | null)
@@ -405,6 +411,8 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
           const proof = spec.prove(before, now, own(state), [], params, NO_HISTORY);
           return proof.proved ? (proof.message ?? proof.because) : null;
         },
+        needsRestart: async (context, state) =>
+          (await spec.needsRestart?.(context, own(state), params)) ?? true,
         findLeak: async (context, state) =>
           (await spec.findLeak?.(context, own(state), params)) ?? null,
         proveHold:

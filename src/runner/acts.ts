@@ -10,6 +10,7 @@ import { bestEffort } from "../util/attempt.ts";
 import { sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { withProgress } from "../util/op-progress.ts";
+import { announceWait, type Waiting } from "./announce-wait.ts";
 import { batchOps, type Numbered } from "./batch-ops.ts";
 import type { StopHeartbeat } from "./undo/heartbeat.ts";
 
@@ -17,7 +18,7 @@ import type { StopHeartbeat } from "./undo/heartbeat.ts";
 const RETRY_AFTER_MS = 500;
 const UNDO_TRIES = 4;
 
-export interface ActContext {
+export interface ActContext extends Waiting {
   readonly journal: Journal;
   readonly target: Target;
   /** Called before each operation, so that probes sample at full rate from then on. */
@@ -93,19 +94,25 @@ export async function performOps(
   return evidence;
 }
 
-/** Performs undo or cleanup operations with retries. One failure doesn't stop the others. */
+/**
+ * Performs undo or cleanup operations with retries. One failure doesn't stop the others. While all
+ * have succeeded, `onWait` is called before each wait, with the number of operations done.
+ */
 export async function performOpsWithRetries(
   context: ActContext,
   step: string,
   phase: "undo" | "cleanup",
   ops: readonly Op[],
   signal: AbortSignal,
+  onWait?: (done: number) => Promise<void>,
 ): Promise<readonly Text[]> {
   const failures: Text[] = [];
   for (const batch of batchOps(ops)) {
+    const wait = batch.find(({ op }) => opFacts(op).role === "wait");
     // After a failure, waiting for what could not be started would only spend two minutes
     // confirming it.
-    if (batch.some(({ op }) => opFacts(op).role === "wait") && failures.length > 0) continue;
+    if (wait !== undefined && failures.length > 0) continue;
+    if (wait !== undefined) await onWait?.(wait.index);
     const failed = await Promise.all(
       batch.map((numbered) => retryOp(context, step, phase, numbered, signal)),
     );
@@ -122,6 +129,11 @@ async function retryOp(
   numbered: Numbered,
   signal: AbortSignal,
 ): Promise<Text | null> {
+  let lastError: Text | null = null;
+  using _waiting = announceWait(context, () => {
+    const what = context.target.describe(numbered.op);
+    return lastError === null ? what : say`${what} (the last try failed: ${lastError})`;
+  });
   for (let tries = 1; ; tries++) {
     const tried = await attempt(context, numbered.op, signal);
     appendIfPossible(context.journal, actLine(context, step, phase, numbered, tried));
@@ -133,6 +145,7 @@ async function retryOp(
         tried.error,
         say`${errorText(tried.error)} (${context.target.describe(numbered.op)})`,
       );
+    lastError = errorText(tried.error);
     await bestEffort(sleep(RETRY_AFTER_MS * tries, signal));
   }
 }

@@ -16,7 +16,7 @@ import { type PreparedStep, readPriorState } from "./steps/read.ts";
 import { recheckLinks } from "./steps/recheck-links.ts";
 import { neverEndsEarly } from "./undo/early-undo.ts";
 import { keepExactUndo } from "./undo/exact-undo.ts";
-import { disarm, undoTimerId } from "./undo/undo.ts";
+import { disarm, undoTimerId } from "./undo/timer.ts";
 
 /**
  * On return, the step's fault is in place (and in `open`), or its procedure is complete (and in

@@ -1,10 +1,17 @@
 // What must be true after a crash. Each check yields the rules that were broken.
 
+import { isStop } from "../../src/operations/needless-stops.ts";
 import { listActive } from "../../src/runner/state.ts";
 import { assessDeadRun } from "../../src/runner/undo/dead-run.ts";
 import { sleep } from "../../src/util/clock.ts";
-import { type Aftermath, type CrashPoint, crashAt, type RecordedRun } from "./crash-points.ts";
-import { DEGRADED, listLeftovers, writeAsApplication } from "./inspect.ts";
+import {
+  type Aftermath,
+  type CrashPoint,
+  crashAt,
+  type RecordedRun,
+  takePoint,
+} from "./crash-points.ts";
+import { DEGRADED, listLeftovers, watchOutages, writeAsApplication } from "./inspect.ts";
 import { isElecting } from "./model/etcd.ts";
 import { scanMachines } from "./model/residue.ts";
 import { listWriters } from "./model/sites.ts";
@@ -55,6 +62,37 @@ export async function checkRecover(run: RecordedRun, point: CrashPoint): Promise
   if (isLost() && !mayLose) checked.problems.push("an acknowledged write was lost");
   if (isHidden) checked.problems.push(`status hides that ${hidden}`);
   return checked;
+}
+
+/**
+ * `recover` repairs the cluster, but dies before it can journal that. A second one must then take
+ * nothing down, and neither may the timers that the first one left.
+ */
+export async function checkSecondRecover(run: RecordedRun, point: CrashPoint): Promise<Checked> {
+  const first = await crashAt(run, point);
+  const stage = { world: first.world, home: run.home, events: [] };
+  let lastUndo: CrashPoint | undefined;
+  let hasUndone = false;
+  const left = await first.recover(({ type, data }) => {
+    // An earlier step's undo, such as removing a snapshot, must not hide the last step's.
+    if (type === "act" && data.phase === "undo" && !hasUndone) lastUndo = takePoint(stage, type);
+    hasUndone ||= type === "step.undone";
+  });
+  if (lastUndo === undefined || left.length > 0) return { problems: [], neededPeople: false };
+  const problems: string[] = [];
+  const hasStops = run.events.some(
+    ({ type, data }) => type === "step.intent" && data.undo.some(isStop),
+  );
+  for (const way of hasStops ? ["recover", "timers"] : ["recover"]) {
+    const { world, recover } = await crashAt(run, lastUndo);
+    const isLost = writeAsApplication(world, "/app/after-the-repair");
+    const outages = watchOutages(world);
+    if (way === "timers") await world.clock.run(() => Promise.all(world.clusters.map(awaitTimers)));
+    problems.push(...(await recover()).map((what) => `recover gave up: ${what}`));
+    problems.push(...[...outages].map((what) => `${way} took ${what} down`));
+    if (isLost()) problems.push(`${way} lost an acknowledged write`);
+  }
+  return { problems, neededPeople: false };
 }
 
 /** Only the timers run. A `recover` that comes much later must then do no harm. */
@@ -127,7 +165,7 @@ async function recoverAndInspect(
   return { problems, neededPeople };
 }
 
-/** Checks each of a run's points in both ways. */
+/** Checks each of a run's points in every way. */
 export async function checkPoints(run: RecordedRun) {
   const failures: string[] = [];
   let neededPeople = 0;
@@ -135,6 +173,7 @@ export async function checkPoints(run: RecordedRun) {
     const checked = {
       recover: await checkRecover(run, point),
       timers: await checkTimers(run, point),
+      ...(point.hasOpenStep && { "a second recover": await checkSecondRecover(run, point) }),
     };
     if (checked.recover.neededPeople || checked.timers.neededPeople) neededPeople += 1;
     for (const [way, { problems }] of Object.entries(checked))

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Node, Workload } from "../../src/core/kube/objects.ts";
 import { SAMPLE } from "../../src/core/probe.ts";
 import { hashKeySpace } from "../support/fake-cluster.ts";
+import { isAlive } from "../support/fake-components.ts";
 import type { Cluster } from "./model/cluster.ts";
 import { askMember, commit } from "./model/etcd.ts";
 import { scanMachines } from "./model/residue.ts";
@@ -93,4 +94,22 @@ export function writeAsApplication({ clusters }: World, key: string): () => bool
   );
   for (const cluster of serving) commit(cluster, key, "acknowledged");
   return () => serving.some((cluster) => !hasKey(cluster, key));
+}
+
+/** Collects the members and API servers that serve now, and stop serving after any later change. */
+export function watchOutages(world: World): ReadonlySet<string> {
+  const listServing = () =>
+    world.clusters.flatMap(({ name, etcd, kube }) =>
+      [
+        ...[...etcd.members.values()].filter(isAlive).map((member) => member.name),
+        ...kube.servers.filter((server) => !kube.down.has(server)),
+      ].map((process) => `${process} of ${name}`),
+    );
+  const served = listServing();
+  const outages = new Set<string>();
+  world.onChange = () => {
+    const serving = listServing();
+    for (const name of served) if (!serving.includes(name)) outages.add(name);
+  };
+  return outages;
 }

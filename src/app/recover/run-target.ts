@@ -22,11 +22,19 @@ export async function openRunTarget(
 ): Promise<Target | TargetExistence> {
   const { type, name, fingerprint } = run.target;
   requireType(run.target);
-  const { needsMachines } = await import("../../runner/undo/recover.ts");
+  const { findApiPorts, needsMachines } = await import("../../runner/undo/recover.ts");
   try {
     const target = await openTarget(
       io,
-      { type, name, repair, fingerprint, inAnyState: true, needsMachines: needsMachines(run) },
+      {
+        type,
+        name,
+        repair,
+        fingerprint,
+        inAnyState: true,
+        needsMachines: needsMachines(run),
+        apiPorts: findApiPorts(run),
+      },
       io.interrupted,
     );
     if (target.fingerprint === fingerprint) return target;

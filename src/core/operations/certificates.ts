@@ -33,6 +33,7 @@ export const certificateOperations = [
   /** Restores the copy byte for byte, with modes and owners. Does nothing if there is no copy. */
   operation("pki.bringBack", {
     role: "undo",
+    needsRestart: true,
     data: { node, tag },
     permissions: null,
     procedure: true,

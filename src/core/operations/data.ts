@@ -24,6 +24,7 @@ export const dataOperations = [
     permissions: null,
     batch: () => "all",
     rewindsEtcd: true,
+    needsRestart: true,
     undone: {
       place: "etcd",
       problems: (op, { residue }) =>

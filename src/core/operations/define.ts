@@ -136,6 +136,10 @@ export interface Facts<O> {
   readonly snapshot?: "taken" | "verified" | "restored";
   /** It rewinds etcd to an older revision, which Kubernetes cannot follow. */
   readonly rewindsEtcd?: true;
+  /** It puts back files that processes load as they start, so its undo also restarts those. */
+  readonly needsRestart?: true;
+  /** It stops a process. An undo leaves it out if the restart is no longer needed. */
+  readonly stopsProcess?: true;
   /** The value to record in its `surroundings` field, if it runs a user's command. */
   readonly surroundings?: (op: O, run: RunSurroundings) => Surroundings | null;
 }

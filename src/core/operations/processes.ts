@@ -22,6 +22,7 @@ export const processOperations = [
   operation("member.stop", {
     role: "fault",
     data: { member, how: z.enum(["term", "kill"]) },
+    stopsProcess: true,
     permissions: null,
     part: "etcd-member",
     // A member that shuts down hands over its leadership first, so the order of the plan matters.
@@ -85,6 +86,7 @@ export const processOperations = [
   operation("component.stop", {
     role: "fault",
     data: { component, how: z.enum(["term", "kill"]) },
+    stopsProcess: true,
     permissions: null,
     part: componentPart,
     // Killed processes all exit within a second, so only graceful stops need an order.

@@ -12,6 +12,7 @@ import type { Outcome, Verdict } from "../outcome.ts";
 import type { Plan, PlannedStep } from "../plan.ts";
 import type { Rise } from "../rise.ts";
 import type { Environment } from "../target/environment.ts";
+import type { FixedFacts } from "../target/restarts.ts";
 import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
 import type { PartOfExercise, UsedApproval } from "./approval.ts";
@@ -501,6 +502,8 @@ export interface StepIntent {
   readonly state: Json;
   /** The drill's parameters and first fingerprint, if its proof is repeated after the undo. */
   readonly recheck?: { readonly params: Readonly<Record<string, unknown>>; readonly before: Json };
+  /** For `recover`, from 0.7 on. No plan's digest covers it. */
+  readonly fixed?: FixedFacts;
   readonly breaks: readonly Op[];
   readonly recovers: readonly Op[];
   readonly undo: readonly Op[];

@@ -5,6 +5,7 @@ import type { Text } from "../../text/say.ts";
 import type { DeploySpec } from "../application/deploy.ts";
 import type { Permission } from "../kube/permission.ts";
 import type { LocalKubernetesSpec, TargetSpec } from "../playbook.ts";
+import type { ApiPort } from "./restarts.ts";
 import type { Target } from "./target.ts";
 
 export interface TargetName {
@@ -45,6 +46,8 @@ export interface OpenRequest {
   readonly inAnyState?: boolean;
   /** Throws MACHINES_UNREACHABLE when no machine can be reached or switched on. */
   readonly needsMachines?: boolean;
+  /** The ports that a run journaled before its fault. They overrule what the machines say now. */
+  readonly apiPorts?: readonly ApiPort[] | undefined;
   /** Tries the remembered machines without waiting for a silent API. */
   readonly isHurried?: boolean;
   /** Its configuration file; by default, searched for upwards from the working folder. */

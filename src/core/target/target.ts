@@ -29,6 +29,7 @@ import type { ReadMetrics } from "./metrics.ts";
 import type { Need } from "./need.ts";
 import type { Precautions } from "./precautions.ts";
 import type { TargetRelay } from "./relay.ts";
+import type { ApiPort, RestartReader } from "./restarts.ts";
 import type { ClusterView } from "./view.ts";
 
 /** Capabilities that a target may have. They are determined before anything is changed. */
@@ -430,6 +431,10 @@ export interface Target extends AsyncDisposable {
    * timers.
    */
   readonly autoUndo?: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
+  /** Absent if no undo on this target restarts processes. */
+  readonly restarts?: RestartReader;
+  /** As they were read when the target was opened. Absent without control plane machines. */
+  readonly apiPorts?: readonly ApiPort[];
   readonly armUndoTimer: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
   /** Absent if timers only fire at their deadline. */
   readonly runnerWatch?: RunnerWatch;

@@ -83,6 +83,10 @@ export const etcdCorruptMember = defineDrill({
     membersDown: [member],
     componentsDown: servers,
   }),
+  needsRestart: async ({ target, signal }, { member, others }) => {
+    const { hashes } = await readHashes(target.etcd, [member, ...others], signal);
+    return hashes[member] === undefined || others.some((name) => hashes[name] !== hashes[member]);
+  },
   fingerprint: async (context, state): Promise<Fingerprint> => {
     const hashes = await readHashes(
       context.target.etcd,

@@ -99,6 +99,10 @@ export const etcdNospace = defineDrill({
     // All members keep running and serving reads; only writes are refused, so none counts as down.
     membersDown: [],
   }),
+  needsRestart: async ({ target, signal }, { members }, { quota }) => {
+    const quotas = await Promise.all(members.map((name) => target.etcd.quotaBytes(name, signal)));
+    return quotas.some((bytes) => bytes === null || bytes === quota);
+  },
   fingerprint: async (context): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
     return Object.fromEntries(view.members.map((member) => [member.name, member.alarms]));

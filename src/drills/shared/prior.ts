@@ -43,7 +43,8 @@ export function capturePrior(view: ClusterView, members: readonly string[]): Pri
  * Restores the old data and the processes that ran before. Killing is safe: newer writes are
  * discarded with their data, and data that was never set aside is in etcd's synced log. The control
  * plane always restarts, because its caches would not notice the revision going backwards.
- * `withData` restores whatever belongs with the old data.
+ * `withData` restores whatever belongs with the old data. On a cluster that is already repaired,
+ * the stops are left out (operations/needless-stops.ts).
  */
 export function restorePrior(
   prior: PriorState,

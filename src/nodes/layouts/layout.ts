@@ -175,6 +175,8 @@ export interface Procedure<K extends Op["op"], Result = Json> {
 export interface CertificateProcedures {
   /** Returns each certificate as PEM below a line `== NAME FILE`, and never a key. */
   readonly read: (machine: NodeMachine, signal: AbortSignal) => Promise<string>;
+  /** The folder whose files a copy holds. */
+  readonly folder: string;
   /** Hint for a server that still presents its old certificate. */
   readonly staleHint: Message;
   readonly copyAside: Procedure<"pki.copyAside">;
@@ -183,8 +185,11 @@ export interface CertificateProcedures {
   readonly discardAside: Procedure<"pki.discardAside">;
 }
 
-/** Whether a node has a copy from before an upgrade, and whether the upgrade was begun there. */
-export type UpgradeState = "none" | "copied" | "begun";
+/**
+ * Whether a node has a copy from before an upgrade, and whether the upgrade was begun there.
+ * "restored": a rollback has since given the whole stopped control plane its old files and data.
+ */
+export type UpgradeState = "none" | "copied" | "begun" | "restored";
 
 export interface UpgradeProcedures {
   readonly plan: Procedure<"upgrade.plan">;
@@ -205,6 +210,12 @@ export interface UpgradeProcedures {
   readonly hasChanged: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<boolean>;
   /** Restores the copy's files and programs; held components stay down. */
   readonly putBack: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<void>;
+  /** Records in the copy that the state is now "restored". */
+  readonly markRestored: (
+    machine: NodeMachine,
+    tag: string,
+    signal: AbortSignal,
+  ) => Promise<unknown>;
   /** Removes the copy and returns a description of what it did. */
   readonly discard: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<string>;
 }

@@ -53,6 +53,9 @@ export const NFT_TABLE = "inet firedrill";
 /** Copies of a node's certificates and kubeconfigs, a folder for each tag. */
 export const PKI_ASIDES: string = `${OWN}/pki`;
 
+/** Name of a receipt beside those copies, before the tag. It shows that a copy was put back. */
+export const PKI_RECEIPT = ".back-";
+
 /** The certificate copy for a tag (`fd-<run>-<step>`). */
 export function pkiAside(tag: string): string {
   return `${PKI_ASIDES}/${tag}`;

@@ -3,6 +3,7 @@
 // function whose result is tested.
 
 import { readScript } from "../../system/read-script.ts";
+import { PKI_RECEIPT } from "./own-paths.ts";
 
 /**
  * `copy_pki FOLDER COPY`. The layout defines `copy_pki_files FOLDER PART`. An existing copy is
@@ -19,4 +20,4 @@ export const DISCARD_PKI: string = readScript(import.meta.url, "discard-pki.sh")
 const END_RENEWAL = readScript(import.meta.url, "end-renewal.sh");
 
 /** Restores each file whose bytes, mode or owner differ, by an atomic rename within its folder. */
-export const RESTORE_PKI: string = `${END_RENEWAL}${readScript(import.meta.url, "restore-pki.sh")}`;
+export const RESTORE_PKI: string = `${END_RENEWAL}${readScript(import.meta.url, "restore-pki.sh", { PKI_RECEIPT })}`;

@@ -15,7 +15,7 @@ import { isFinding } from "../end-early.ts";
 import { bindDose } from "../plan/rise.ts";
 import { isSafeAnyTime } from "../undo/early-undo.ts";
 import { startHeartbeat } from "../undo/heartbeat.ts";
-import { undoTimerId } from "../undo/undo.ts";
+import { undoTimerId } from "../undo/timer.ts";
 import type { StepContext } from "./context.ts";
 import { noteFailed } from "./events.ts";
 import { findOnset, type Performed } from "./onset.ts";

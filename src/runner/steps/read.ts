@@ -8,11 +8,14 @@ import {
   type StepPlan,
 } from "../../core/drill.ts";
 import { isHandedOver } from "../../core/ending-step.ts";
+import type { Op } from "../../core/operations/index.ts";
+import { retryRead } from "../../core/patient-read.ts";
 import type { DrillStep } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { watchingProbes } from "../../core/records/reach.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
+import { identifyStopped, isPutBack } from "../../operations/needless-stops.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { ActContext } from "../acts.ts";
@@ -83,7 +86,9 @@ export async function readPriorState(
     signal,
   );
   const resolved = { ...turn, drill, bound, planned };
-  const intent = buildIntent(context, resolved, { state, victims, reach, evictions, before });
+  const fixed = await readFixedFacts(target, planned.undo, signal);
+  const read = { state, victims, reach, evictions, before, fixed };
+  const intent = buildIntent(context, resolved, read);
   return {
     ...resolved,
     id: intent.step,
@@ -100,12 +105,29 @@ interface Reading extends Pick<StepIntent, "state" | "victims"> {
   readonly reach: StepIntent["reach"];
   readonly evictions: StepIntent["evictions"];
   readonly before: Json;
+  readonly fixed: StepIntent["fixed"];
+}
+
+async function readFixedFacts(
+  target: Target,
+  undo: readonly Op[],
+  signal: AbortSignal,
+): Promise<StepIntent["fixed"]> {
+  const { apiPorts } = target;
+  const view = undo.some(isPutBack)
+    ? await retryRead(() => target.readState(signal), signal)
+    : null;
+  if (undo.length === 0 || (apiPorts === undefined && view === null)) return undefined;
+  return {
+    ...(apiPorts !== undefined && { apiPorts }),
+    ...(view !== null && { processes: identifyStopped(undo, view) }),
+  };
 }
 
 function buildIntent(
   context: StepContext,
   { step, index, drill, bound, planned }: ResolvedStep,
-  { state, victims, reach, evictions, before }: Reading,
+  { state, victims, reach, evictions, before, fixed }: Reading,
 ): StepIntent {
   const { id, tag } = stepIds(context.runId, index);
   const approved = context.plan.steps[index];
@@ -135,6 +157,7 @@ function buildIntent(
     ...(evictions !== undefined && { evictions }),
     state,
     ...planRecheck(context, { step, index, drill, planned }, before),
+    ...(fixed !== undefined && { fixed }),
     breaks: planned.breaks,
     recovers: planned.recovers,
     undo: planned.undo,

@@ -13,10 +13,25 @@ import { type ActContext, appendIfPossible, performOpsWithRetries } from "../act
 import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
 import { findRunStarted, type Recovery } from "./recovery.ts";
 import type { RecoverOptions } from "./sweep.ts";
-import { disarm, uncleanedIntents, undoTimerId } from "./undo.ts";
+import { ARM_MS, disarm, undoTimerId } from "./timer.ts";
+import { uncleanedIntents } from "./undo.ts";
 
 /** A node that was off takes up to three minutes until it is ready. */
 const CLEANUP_BUDGET_MS = 300_000;
+
+/**
+ * Disarms the timer of a completed procedure before the open faults are undone. That takes time,
+ * in which the timer would roll the procedure back.
+ */
+export async function disarmCompletedEarly(
+  { run, events, options }: Recovery,
+  context: ActContext,
+): Promise<void> {
+  if (!uncleanedIntents(events).some(({ step }) => isLeftArmed(events, step))) return;
+  using budget = deadline(say`cleaning up`, ARM_MS);
+  await reportRevertedSteps(context, run.run, events, options, budget.signal);
+  await disarmEnded(context, run.run, events, budget.signal);
+}
 
 /** Removes the timers and leftovers of ended steps, and what measuring wrote. */
 export async function cleanUpRun(
@@ -49,7 +64,7 @@ export async function cleanUpRun(
     const own = ownLeftovers(each, run.run, findRunStarted(events)?.canaryNamespace ?? null);
     const pods = await probingPodLeftovers(each, run.run, budget.signal);
     await performOpsWithRetries(
-      { journal, target: each },
+      { ...context, target: each },
       "-",
       "cleanup",
       [...own, ...pods, ...sharedPodLeftovers(run.podOwner)],

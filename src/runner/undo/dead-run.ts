@@ -14,7 +14,8 @@ import { changesCluster } from "../../measure/fold/steps.ts";
 import { messageText } from "../../text/say.ts";
 import type { ActiveRun } from "../state.ts";
 import type { Aftermath, SafetyReading } from "./aftermath.ts";
-import { problemMessage, undoProblems, undoTimerId } from "./undo.ts";
+import { undoTimerId } from "./timer.ts";
+import { problemMessage, undoProblems } from "./verify-undone.ts";
 
 export interface TargetState {
   readonly view: ClusterView;

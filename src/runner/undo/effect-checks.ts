@@ -6,6 +6,7 @@ import type { Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import type { Target } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
 import { seededRandom } from "../../util/random.ts";
 import { wasRedacted } from "../../util/redact.ts";
 import type { ActContext } from "../acts.ts";
@@ -18,7 +19,7 @@ export function bindEffectCheck(
   runId: string,
   intent: StepIntent,
 ): FindRemains | null {
-  const { recheck, state, tag } = intent;
+  const { recheck, state } = intent;
   const drill = drills.find(({ id }) => id === intent.drill);
   if (recheck === undefined || drill === undefined) return null;
   if (wasRedacted(recheck.params)) {
@@ -27,16 +28,39 @@ export function bindEffectCheck(
   }
   return async (signal) => {
     const bound = drill.bind(recheck.params);
-    const context: ReadContext = {
-      target: withUndoSurroundings(target, intent),
-      signal,
-      random: seededRandom(0),
-      runId,
-      tag,
-      ahead: false,
-      output: () => undefined,
-    };
+    const context = undoReadContext(target, runId, intent, signal);
     return bound.findRemains(recheck.before, await bound.fingerprint(context, state), state);
+  };
+}
+
+/** Asks a step's drill whether its undo must still restart members. True if it can't be asked. */
+export async function askIfRestartNeeded(
+  { target, effects }: ActContext,
+  runId: string,
+  intent: StepIntent,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { recheck, state } = intent;
+  const drill = effects?.registry.drills.find(({ id }) => id === intent.drill);
+  if (recheck === undefined || drill === undefined || wasRedacted(recheck.params)) return true;
+  const context = undoReadContext(target, runId, intent, signal);
+  return (await orUnknown(drill.bind(recheck.params).needsRestart(context, state))) ?? true;
+}
+
+function undoReadContext(
+  target: Target,
+  runId: string,
+  intent: StepIntent,
+  signal: AbortSignal,
+): ReadContext {
+  return {
+    target: withUndoSurroundings(target, intent),
+    signal,
+    random: seededRandom(0),
+    runId,
+    tag: intent.tag,
+    ahead: false,
+    output: () => undefined,
   };
 }
 

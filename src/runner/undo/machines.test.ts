@@ -3,7 +3,7 @@ import { reports } from "../../../test/support/message-values.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { ClusterView, MachineView } from "../../core/target/view.ts";
 import { messageText } from "../../text/say.ts";
-import { problemMessage, undoProblems as problemsOf } from "./undo.ts";
+import { problemMessage, undoProblems as problemsOf } from "./verify-undone.ts";
 
 const machineProblems = (...looked: Parameters<typeof problemsOf>): readonly string[] =>
   problemsOf(...looked).map((problem) => messageText(problemMessage(problem)));

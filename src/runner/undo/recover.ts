@@ -10,6 +10,7 @@ import { describeChanges } from "../../core/records/changes.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
 import { recordField } from "../../core/records/recorded.ts";
+import type { FixedFacts } from "../../core/target/restarts.ts";
 import { harmfulResidue, type Target } from "../../core/target/target.ts";
 import { featureRecoveryHooks } from "../../features/joined/recovery-hooks.ts";
 import { continueJournal, readJournal } from "../../journal/journal.ts";
@@ -27,7 +28,7 @@ import { reportStillDown } from "../down/still-down.ts";
 import { collectLateSamples } from "../measuring/late-samples.ts";
 import { announceVerdict, sealJournal } from "../run/seal.ts";
 import { type ActiveRun, closeActive, lockCluster, lockTarget, thisProcess } from "../state.ts";
-import { cleanUpRun } from "./clean-up-run.ts";
+import { cleanUpRun, disarmCompletedEarly } from "./clean-up-run.ts";
 import { HURRIED_WAIT_MS } from "./effect-gone.ts";
 import { exactIntent, undoByHand } from "./exact-undo.ts";
 import { describeLeftRows } from "./left-rows.ts";
@@ -72,6 +73,14 @@ export function needsMachines(run: ActiveRun): boolean {
   });
 }
 
+/** The API servers' ports from before a run's first fault. A site finds its own. */
+export function findApiPorts(run: ActiveRun): FixedFacts["apiPorts"] {
+  const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
+  const intents = events.flatMap(({ type, data }) => (type === "step.intent" ? [data] : []));
+  return intents.find(({ site, fixed }) => site === undefined && fixed !== undefined)?.fixed
+    ?.apiPorts;
+}
+
 function drillText({ drill, victims }: StepIntent): Text {
   return victims.length === 0 ? drill : say`${drill} on ${abbreviateList(victims)}{@victims}`;
 }
@@ -106,8 +115,13 @@ export async function recoverRun(
     hasOtherFaults: ({ step }: StepIntent) => step !== openIntents(read.events).at(-1)?.step,
     postponed: [],
   };
+  const { onProgress } = options;
   const undo = async (intent: StepIntent): Promise<Undone> => {
-    const undone = await undoStep({ journal, target, whyKeep, effects }, run.run, intent);
+    const undone = await undoStep(
+      { journal, target, whyKeep, effects, onProgress },
+      run.run,
+      intent,
+    );
     const again = undone.verified ? null : ((await options.reopen?.()) ?? null);
     if (
       again === null ||
@@ -116,7 +130,7 @@ export async function recoverRun(
       return undone;
     options.onProgress(say`the powered-off machines are back; retrying the undo`);
     target = again;
-    return undoStep({ journal, target, whyKeep, effects }, run.run, intent);
+    return undoStep({ journal, target, whyKeep, effects, onProgress }, run.run, intent);
   };
   journal.append({
     type: "recover.started",
@@ -127,11 +141,13 @@ export async function recoverRun(
   });
   for (const each of featureRecoveryHooks) await each.beforeUndo?.(recovery);
   await unblockUndos({ journal, target }, openIntents(read.events));
+  if (openIntents(read.events).length > 0)
+    await disarmCompletedEarly(recovery, { journal, target });
   await undoOpenFaults(recovery, undo, () =>
     repeatPostponedProofs({ journal, target, effects }, run.run),
   );
   await collectLateSamples({ journal, target }, run.run, read.events, options);
-  await cleanUpRun(recovery, { journal, target });
+  await cleanUpRun(recovery, { journal, target, onProgress });
   for (const each of featureRecoveryHooks) await each.afterCleanUp?.(recovery, { journal, target });
   for (const text of [...describeChanges(read.events), ...describeLeftRows(read.events)])
     options.onProgress(text);

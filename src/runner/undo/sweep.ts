@@ -13,11 +13,13 @@ import {
   type Target,
   type UndoTimerState,
 } from "../../core/target/target.ts";
+import { areStopsNeedless, withoutStops } from "../../operations/needless-stops.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
 import type { Adapters } from "../adapters.ts";
+import { announceWait, withWaitLimit } from "../announce-wait.ts";
 import { takeOver } from "../claim.ts";
 import { silentApiServers, waitForApiReady } from "../measuring/api-servers.ts";
 import { findResidue } from "../recheck.ts";
@@ -78,22 +80,14 @@ export async function sweepTarget(
   using _lock = lockForSweep(target, run, options);
   await using _claim = await takeOver(target, run ?? "sweep", options.operator);
   using budget = deadline(say`sweeping`, SWEEP_BUDGET_MS);
-  const repairs = startRepairs(target, options, budget.signal);
+  const repairs = startRepairs(target, options, { ...budget, withinMs: SWEEP_BUDGET_MS });
   // First, because undos that go through the API would fail without them.
   await repairs.apiServers();
   const traces: UndoTimerState[] = [];
   for (const undoTimer of (await target.undoTimers(budget.signal)).toReversed()) {
-    if (undoTimer.state === "armed" && rewindsEtcd(undoTimer.ops)) {
-      // Postponed, or the nodes could move etcd's data while this process does.
-      await bestEffort(
-        target.armUndoTimer(
-          { id: undoTimer.id, ops: undoTimer.ops, afterMs: SWEEP_BUDGET_MS },
-          budget.signal,
-        ),
-      );
-    }
     if (undoTimer.state === "armed" || undoTimer.state === "failed") {
-      const isDone = await repairs.perform(say`recorded undo of ${undoTimer.id}`, undoTimer.ops);
+      const ops = await takeOverTimer(undoTimer, target, budget.signal);
+      const isDone = await repairs.perform(say`recorded undo of ${undoTimer.id}`, ops);
       if (!isDone && (await isStillTrace(undoTimer, target, budget.signal))) {
         traces.push(undoTimer);
         continue;
@@ -121,6 +115,12 @@ export async function sweepTarget(
   for (const { message, what } of found.filter(({ harmless }) => harmless === true))
     options.onProgress(message ?? what);
   const left = harmfulResidue(found).map(({ message, what }) => message ?? what);
+  // A run that is still open needs its receipts, or its `recover` would restart everything.
+  const isOpen = listActive(options.home).some(
+    (each) => each.run !== run && each.target.fingerprint === target.fingerprint,
+  );
+  if (left.length === 0 && !isOpen)
+    await bestEffort(target.restarts?.removeReceipts(null, budget.signal));
   return {
     run,
     target: `${target.type}:${target.name}`,
@@ -128,6 +128,19 @@ export async function sweepTarget(
     left: left.length === 0 ? [] : [...left, ...repairs.problems],
     dir: null,
   };
+}
+
+/** Returns the operations of a timer that are still due, for the sweep to perform. */
+async function takeOverTimer(
+  { id, state, ops: undo }: UndoTimerState,
+  target: Target,
+  signal: AbortSignal,
+): Promise<readonly Op[]> {
+  const ops = (await areStopsNeedless(target, undo, {}, signal)) ? withoutStops(undo) : undo;
+  // Postponed, or the nodes could move etcd's data while this process does.
+  if (state === "armed" && rewindsEtcd(undo))
+    await bestEffort(target.armUndoTimer({ id, ops, afterMs: SWEEP_BUDGET_MS }, signal));
+  return ops;
 }
 
 /** Without its timer, what a drill stopped would pass for something that the team stopped. */
@@ -152,7 +165,7 @@ export async function startApiServers(
   using _lock = lockForSweep(target, null, options);
   await using _claim = await takeOver(target, "sweep", options.operator);
   using budget = deadline(say`starting API servers`, API_BUDGET_MS);
-  const repairs = startRepairs(target, options, budget.signal);
+  const repairs = startRepairs(target, options, { ...budget, withinMs: API_BUDGET_MS });
   await repairs.apiServers();
   return repairs.restored;
 }
@@ -181,13 +194,19 @@ interface Repair {
   readonly problems: readonly Text[];
 }
 
-function startRepairs(target: Target, options: RecoverOptions, signal: AbortSignal): Repair {
+function startRepairs(
+  target: Target,
+  options: RecoverOptions,
+  { signal, withinMs }: { readonly signal: AbortSignal; readonly withinMs: number },
+): Repair {
+  const waiting = withWaitLimit(options, withinMs);
   const restored: Text[] = [];
   const problems: Text[] = [];
   const perform = async (what: Text, ops: readonly Op[]): Promise<boolean> => {
     options.onProgress(say`${what}: ${ops.map(target.describe).join("; ")}`);
     let ok = true;
     for (const op of ops) {
+      using _waiting = announceWait(waiting, () => target.describe(op));
       try {
         const seen = await target.perform(op, signal);
         // A namespace that the cluster can't finish deleting yet.

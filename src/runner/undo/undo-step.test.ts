@@ -1,16 +1,18 @@
 // What one step's undo does to the target and the journal, in order.
 import { describe, expect, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
-import { saying } from "../../../test/support/message-values.ts";
 import { intent } from "../../../test/support/synthetic-run.ts";
 import { inVirtualTime } from "../../../test/support/virtual-clock.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { EventBody, StepIntent } from "../../core/records/event.ts";
+import type { PutBack } from "../../core/target/restarts.ts";
 import type { Target, UndoTimerState } from "../../core/target/target.ts";
 import type { Journal } from "../../journal/journal.ts";
-import { monoMs } from "../../util/clock.ts";
+import { messageText } from "../../text/say.ts";
+import { monoMs, sleep } from "../../util/clock.ts";
 import type { ActContext } from "../acts.ts";
-import { disarm, unblockUndos, undoStep } from "./undo.ts";
+import { disarm } from "./timer.ts";
+import { unblockUndos, undoStep } from "./undo.ts";
 
 const { signal } = new AbortController();
 const START: Op = { op: "member.start", member: "m2" };
@@ -139,24 +141,72 @@ test("a journal that can't be written stops no undo", async () => {
   expect(log).toEqual(["arm", "member.start", "disarm"]);
 });
 
-describe("after a timer has brought old data back", () => {
-  const REWIND: Op[] = [
-    { op: "data.bringBack", member: "m1", tag: "t" },
-    { op: "snapshot.remove", file: "/f" },
+describe("an undo that brings old data back", () => {
+  const undo: Op[] = [
+    { op: "member.stop", member: "m2", how: "kill" },
+    { op: "data.bringBack", member: "m2", tag: "fd-t" },
+    START,
+    { op: "wait.answers", members: ["m2"], withLeader: true },
   ];
+  const AFTER_STOPS = ["member.start", "wait.answers"];
+
+  async function undoWhere(putBack: PutBack, over: Partial<Target> = {}) {
+    const timers: string[][] = [];
+    const cluster = await brokenCluster({
+      restarts: {
+        read: async () => ({ putBacks: [putBack], processes: [] }),
+        removeReceipts: async () => void cluster.log.push("receipts"),
+      },
+      armUndoTimer: async ({ ops }) => void timers.push(ops.map(({ op }) => op)),
+      ...over,
+    });
+    await cluster.undo({}, { undo });
+    return { log: cluster.log, timers };
+  }
+
+  test("stops nothing on a repaired cluster, and neither does its timer", async () => {
+    expect(await undoWhere({ status: "back", sinceMs: 0 })).toEqual({
+      log: [...AFTER_STOPS, "verified", "disarm", "receipts"],
+      timers: [AFTER_STOPS],
+    });
+  });
+
+  test("takes the stops out of its timer once they are done", async () => {
+    const all = undo.map(({ op }) => op);
+    expect(await undoWhere({ status: "pending" })).toEqual({
+      log: [...all, "verified", "disarm", "receipts"],
+      timers: [all, AFTER_STOPS],
+    });
+  });
+
+  test("leaves the stops in its timer if one fails", async () => {
+    const perform: Target["perform"] = async ({ op }) => (op === "member.stop" ? failing() : null);
+    const { log, timers } = await undoWhere({ status: "pending" }, { perform });
+    expect(timers).toHaveLength(1);
+    expect(log).not.toContain("receipts");
+  });
 
   test.each([
-    ["only files are removed if it worked", REWIND, ["snapshot.remove", "verified", "disarm"]],
-    [
-      "all is repeated if it didn't",
-      [...REWIND, START],
-      ["arm", "data.bringBack", "snapshot.remove", "member.start", "unverified"],
-    ],
-  ])("%s", async (_name, ops, expected) => {
-    const { log, undo } = await brokenCluster({ ...timerThat("fired"), perform: async () => null });
-    await undo({}, { undo: ops });
-    expect(log).toEqual(saying(...expected));
+    ["fired", "member.start"],
+    ["failed", "member.stop"],
+    ["armed", "member.stop"],
+  ] as const)("without a receipt, after a timer that is %s, begins with %s", async (state, op) => {
+    expect((await undoWhere({ status: "unknown" }, timerThat(state))).log[0]).toBe(op);
   });
+});
+
+test("a slow operation says what it waits for, and for how long", async () => {
+  const { undo } = await brokenCluster({
+    describe: () => "start m2",
+    perform: (_op, within) => sleep(21_000, within).then(() => null),
+  });
+  const lines: string[] = [];
+  await undo({ onProgress: (line) => lines.push(messageText(line)) });
+  expect(lines.slice(0, 3)).toEqual([
+    "waiting (5 s so far, at most 2 min 55 s more): start m2",
+    "waiting (20 s so far, at most 2 min 40 s more): start m2",
+    "waiting (5 s so far, at most 2 min 34 s more): member m2 is down",
+  ]);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { reports } from "../../../test/support/message-values.ts";
 import { intent, journal } from "../../../test/support/synthetic-run.ts";
@@ -10,7 +10,8 @@ import { openIntents } from "../../core/records/open-intents.ts";
 import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { messageText } from "../../text/say.ts";
-import { problemMessage, undoProblems as problemsOf, uncleanedIntents, undoStep } from "./undo.ts";
+import { uncleanedIntents, undoStep } from "./undo.ts";
+import { problemMessage, undoProblems as problemsOf } from "./verify-undone.ts";
 
 const undoProblems = (...looked: Parameters<typeof problemsOf>): readonly string[] =>
   problemsOf(...looked).map((problem) => messageText(problemMessage(problem)));
@@ -270,27 +271,3 @@ test("an undo to older etcd data names what to restart on Kubernetes", async () 
   expect(await journaled(memoryTarget({ kubernetes: "own" }))).toContain("Restart every kubelet");
   expect(await journaled(memoryTarget())).not.toContain("Restart every kubelet");
 });
-
-test.each([
-  ["fired", 0],
-  ["failed", 1],
-] as const)(
-  "after a timer that %s, old etcd data is brought back %i more times",
-  async (state, times) => {
-    const undo: Op[] = [{ op: "data.bringBack", member: "m1", tag: "fd-a-1" }];
-    const perform = vi.fn(async () => null);
-    const target = {
-      ...memoryTarget(),
-      perform,
-      undoTimers: async () => [{ id: "run/s1", afterMs: 1, ops: undo, state, detail: "" }],
-    };
-    const context = {
-      target,
-      journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal,
-    };
-    expect(
-      await inVirtualTime(() => undoStep(context, "run", intent("s1", "x", { undo }))),
-    ).toMatchObject({ verified: true });
-    expect(perform).toHaveBeenCalledTimes(times);
-  },
-);

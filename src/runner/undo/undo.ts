@@ -1,63 +1,35 @@
 // Undoes a step. The same code runs after success, after an abort, and in another process after the
 // runner died: it needs only the recorded intent and a reachable target.
 
-import { errorText } from "../../core/errors.ts";
 import { reachesQuorum } from "../../core/operations/builders.ts";
-import { type Op, opFacts, opSubject, rewindsEtcd } from "../../core/operations/index.ts";
-import {
-  CHECKED_PLACES,
-  type CheckedPlace,
-  type UndoProblem,
-} from "../../core/operations/undone.ts";
-import { retryRead } from "../../core/patient-read.ts";
+import { type Op, opFacts, rewindsEtcd } from "../../core/operations/index.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { type FromMessage, recordField } from "../../core/records/recorded.ts";
 import { atSite } from "../../core/sites/sites.ts";
-import type { Residue, UndoTimerState } from "../../core/target/target.ts";
-import type { ClusterView } from "../../core/target/view.ts";
 import { readJournal } from "../../journal/journal.ts";
-import { firingTime } from "../../measure/fold/fired-timer.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
-import { bestEffort, orUnknown } from "../../util/attempt.ts";
-import { deadline, sleep } from "../../util/clock.ts";
+import { orUnknown } from "../../util/attempt.ts";
+import { deadline } from "../../util/clock.ts";
 import { type ActContext, appendIfPossible, performOpsWithRetries } from "../acts.ts";
+import { withWaitLimit } from "../announce-wait.ts";
 import { bindEffectCheck } from "./effect-checks.ts";
 import { awaitEffectGone } from "./effect-gone.ts";
+import { dropStopsFromTimer, listDueOps, removeReceipts } from "./restarts.ts";
+import { ARM_MS, disarm, noteIfFired, postponeTimer, undoTimerId } from "./timer.ts";
+import { verifyUndone } from "./verify-undone.ts";
 
 /**
  * Default time for an undo. It never inherits the deadline or signal that may be the reason for
  * undoing.
  */
 export const UNDO_BUDGET_MS = 180_000;
-/**
- * Re-arming the timer is only a precaution, so on a barely responsive machine it must not use up
- * the undo's time.
- */
-const ARM_MS = 60_000;
-/** A timer left armed fires later and causes all further runs to be refused. */
-const DISARM_MS = 15_000;
-/** Time that verification may wait for slow changes, such as a member joining or an election. */
-const VERIFY_BUDGET_MS = 45_000;
-/** Shorter wait after an operation has failed for good, when one read shows what is missing. */
-const VERIFY_FAILED_MS = 5_000;
 const READ_LOGS_MS = 15_000;
-/** A restarted process is often just milliseconds from being ready. */
-const FIRST_VERIFY_PAUSES_MS = [25, 50, 75, 100];
-/** A process or a machine has one state, so a later operation on it overrides an earlier one. */
-const LAST_COUNTS: ReadonlySet<CheckedPlace> = new Set(["member", "component", "power"]);
-
-const TIMER_STATE = { fired: say`fired`, firing: say`firing{@timer}`, failed: say`failed{@timer}` };
-
 export interface Undone extends FromMessage {
   readonly verified: boolean;
   readonly because: string;
   /** Action that the operator still has to take. */
   readonly warning?: Message;
-}
-
-export function undoTimerId(run: string, step: string): string {
-  return `${run}/${step}`;
 }
 
 /**
@@ -105,20 +77,28 @@ export async function undoStep(
     });
     return refused;
   }
-  const { state, left } = await settleTimer(context, intent, id, withinMs);
+  const state = await noteIfFired(withWaitLimit(context, withinMs), intent.name, id, withinMs);
+  const left = await listDueOps(context, run, intent, state === "fired");
+  const postpone = (ops: readonly Op[]) => postponeTimer(context, intent, { id, ops, withinMs });
+  await postpone(left);
   // "failed" may be a guardian that was killed, and did nothing.
   if (context.heartbeats !== undefined && (!isHeld || state === "fired"))
     appendIfPossible(context.journal, { type: "deadman.lapsed", data: { step: intent.step } });
   using budget = deadline(say`undoing "${intent.name}"`, withinMs);
-  const failures = await performOpsWithRetries(context, intent.step, "undo", left, budget.signal);
+  const timed = withWaitLimit(context, withinMs);
+  const onWait = dropStopsFromTimer(left, postpone);
+  const failures = await performOpsWithRetries(
+    timed,
+    intent.step,
+    "undo",
+    left,
+    budget.signal,
+    onWait,
+  );
+  const hasFailed = failures.length > 0;
   const problems = [
     ...failures,
-    ...(await verifyUndone(
-      context,
-      intent.undo,
-      failures.length === 0 ? VERIFY_BUDGET_MS : VERIFY_FAILED_MS,
-      budget.signal,
-    )),
+    ...(await verifyUndone(timed, intent.undo, { hasFailed }, budget.signal)),
   ];
   if (problems.length > 0) problems.unshift(...(await readExitError(context, intent)));
   let isArmed = true;
@@ -142,7 +122,10 @@ export async function undoStep(
     data: { step: intent.step, ...undone, startedAtMs },
   });
   const warning = warnOfStaleWatchers(context, intent);
-  if (undone.verified) await release();
+  if (undone.verified) {
+    await release();
+    await removeReceipts(context, intent);
+  }
   return warning === null ? undone : { ...undone, warning };
 }
 
@@ -230,174 +213,6 @@ function recoveryProgress(
   if (acts.length === 0) return "none";
   const done = acts.filter(({ ok }) => ok).map(({ op }) => op);
   return reachesQuorum(done, recovers) ? "quorum" : "begun";
-}
-
-/**
- * Postpones the timer, so that it can't fire mid-undo but still covers a crash of this process.
- * Returns its state if it had fired, and the remaining operations.
- */
-async function settleTimer(
-  context: ActContext,
-  intent: StepIntent,
-  id: string,
-  withinMs: number,
-): Promise<{ readonly state: UndoTimerState["state"] | null; readonly left: readonly Op[] }> {
-  const { name, undo } = intent;
-  using timerBudget = deadline(say`the auto-undo timer of "${name}"`, withinMs);
-  const state = await noteIfFired(context, name, id, timerBudget.signal);
-  // Repeating this undo would take a working control plane down a second time.
-  if (
-    state === "fired" &&
-    rewindsEtcd(undo) &&
-    (await verifyUndone(context, undo, VERIFY_BUDGET_MS, timerBudget.signal)).length === 0
-  )
-    return { state, left: undo.filter((op) => opFacts(op).role === "offline") };
-  const afterMs = Math.min(withinMs + ARM_MS, maxPostponeMs(intent, context.journal.nowMs()));
-  using arming = deadline(say`arming the auto-undo timer of "${name}"`, ARM_MS);
-  await bestEffort(context.target.armUndoTimer({ id, afterMs, ops: undo }, arming.signal));
-  return { state, left: undo };
-}
-
-/** A silent node's timer keeps its deadline, if it can safely fire during the runner's undo. */
-function maxPostponeMs({ dueAtMs = 0, undo }: StepIntent, nowMs: number): number {
-  const mayOverlap = undo
-    .map(opFacts)
-    .every(
-      ({ role, anyTime, undone }) =>
-        role === "wait" || anyTime === true || undone?.place === "power",
-    );
-  return mayOverlap && dueAtMs > nowMs ? Math.ceil((dueAtMs - nowMs) / 1000) * 1000 : Infinity;
-}
-
-/**
- * Disarms a step's timer and journals whether it had fired, either now or before it was re-armed
- * (`firedBefore`).
- */
-export async function disarm(
-  context: ActContext,
-  run: string,
-  step: string,
-  firedBefore: boolean,
-  signal: AbortSignal,
-): Promise<void> {
-  const id = undoTimerId(run, step);
-  using patience = deadline(id, DISARM_MS, signal);
-  for (;;) {
-    try {
-      const wasDisarmed = await context.target.disarmUndoTimer(id, signal);
-      appendIfPossible(context.journal, {
-        type: "deadman.disarmed",
-        data: { step, id, hadFired: firedBefore || !wasDisarmed },
-      });
-      return;
-    } catch (error) {
-      await bestEffort(sleep(500, patience.signal));
-      if (!patience.signal.aborted) continue;
-      const text = say`the auto-undo timer ${id} may still be armed: ${errorText(error)}; run: firedrill recover --sweep`;
-      appendIfPossible(context.journal, {
-        type: "note",
-        data: { kind: "warning", ...recordField("text", text) },
-      });
-      return;
-    }
-  }
-}
-
-/**
- * If the timer fired, journals what it did, which only the target knows. Waits for a timer that is
- * still firing.
- */
-async function noteIfFired(
-  context: ActContext,
-  name: string,
-  id: string,
-  signal: AbortSignal,
-): Promise<UndoTimerState["state"] | null> {
-  let fired: UndoTimerState | undefined;
-  for (;;) {
-    const timers = await orUnknown(retryRead(() => context.target.undoTimers(signal), signal));
-    if (timers === null) {
-      // The fault itself may hide the timer, so the undo must not wait for an answer.
-      const text = say`could not check whether the auto-undo timer for "${name}" has already fired`;
-      appendIfPossible(context.journal, {
-        type: "note",
-        data: { kind: "warning", ...recordField("text", text) },
-      });
-      break;
-    }
-    fired = timers.find((timer) => timer.id === id);
-    if (fired?.state !== "firing" || signal.aborted) break;
-    await bestEffort(sleep(250, signal));
-  }
-  if (fired === undefined || fired.state === "armed") return null;
-  const at = fired.state === "fired" ? firingTime(fired.detail) : null;
-  appendIfPossible(context.journal, {
-    type: "note",
-    data: {
-      kind: "deviation",
-      ...recordField(
-        "text",
-        say`the auto-undo timer of "${name}" fired on the target before the runner's undo (${TIMER_STATE[fired.state]}): ${fired.detail}`,
-      ),
-      ...(at !== null && { undoneByTimer: { name, at } }),
-    },
-  });
-  return fired.state;
-}
-
-async function verifyUndone(
-  context: ActContext,
-  ops: readonly Op[],
-  budgetMs: number,
-  signal: AbortSignal,
-): Promise<readonly Message[]> {
-  using budget = deadline(say`verifying the undo`, budgetMs, signal);
-  // After a failed operation, waiting won't help.
-  const isPatient = budgetMs === VERIFY_BUDGET_MS;
-  for (let attempt = 0; ; attempt++) {
-    const problems = await readUndoProblems(context, ops, budgetMs, signal);
-    const isPending = isPatient && problems.every((problem) => "pending" in problem);
-    if (problems.length === 0 || (isPending ? signal : budget.signal).aborted)
-      return problems.map(problemMessage);
-    await bestEffort(sleep(FIRST_VERIFY_PAUSES_MS[attempt] ?? 250, signal));
-  }
-}
-
-async function readUndoProblems(
-  { target }: ActContext,
-  ops: readonly Op[],
-  withinMs: number,
-  signal: AbortSignal,
-): Promise<readonly UndoProblem[]> {
-  using limit = deadline(say`reading the cluster's state after the undo`, withinMs, signal);
-  try {
-    const [view, residue] = await Promise.all([
-      target.readState(limit.signal),
-      target.residue([], limit.signal),
-    ]);
-    return undoProblems(ops, view, residue);
-  } catch (error) {
-    return [{ pending: say`could not verify the undo: ${errorText(error)}` }];
-  }
-}
-
-/** Differences between the cluster and the state that these undo operations should produce. */
-export function undoProblems(
-  ops: readonly Op[],
-  view: ClusterView,
-  residue: readonly Residue[],
-): readonly UndoProblem[] {
-  return CHECKED_PLACES.flatMap((place) => {
-    const all = ops.filter((op) => opFacts(op).undone?.place === place);
-    const checked = LAST_COUNTS.has(place)
-      ? [...new Map(all.map((op) => [opSubject(op), op])).values()]
-      : all;
-    return checked.flatMap((op) => opFacts(op).undone?.problems(op, { view, residue }) ?? []);
-  });
-}
-
-export function problemMessage(problem: UndoProblem): Message {
-  return "pending" in problem ? problem.pending : problem;
 }
 
 /** Steps that were settled and whose leftovers were not cleaned up yet, last first. */

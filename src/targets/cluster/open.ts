@@ -14,6 +14,7 @@ import { etcdHas } from "../../core/etcd/versions.ts";
 import { joinLimits, toLimits } from "../../core/limits.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import type { ClusterIdentity, Environment } from "../../core/target/environment.ts";
+import type { ApiPort } from "../../core/target/restarts.ts";
 import type { Target, TargetFacts } from "../../core/target/target.ts";
 import { enteredMachines, type NodeMachine, type Workers } from "../../nodes/access/node-access.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
@@ -40,6 +41,7 @@ import { machineLookup, memberLookup } from "./places.ts";
 import { clusterPrecautions } from "./precautions/precautions.ts";
 import { withCurrentNames } from "./repaired-members.ts";
 import { findClusterResidue } from "./residue.ts";
+import { clusterRestarts } from "./restarts/index.ts";
 import type { GuardianLaunch } from "./undo-timers/guardian.ts";
 import { type UndoPodSettings, undoPods } from "./undo-timers/in-pod.ts";
 import { clusterUndoTimers } from "./undo-timers/undo-timers.ts";
@@ -62,6 +64,8 @@ export interface OpenClusterOptions {
   readonly etcd?: EtcdEndpoints;
   /** Set if this machine reaches the servers through a relay. */
   readonly relayed?: RelayedPorts | undefined;
+  /** The ports that a run journaled before its fault. */
+  readonly apiPorts?: readonly ApiPort[] | undefined;
   readonly environment: Environment;
   /** Result of comparing it with the cluster that was added; absent if nothing was recorded. */
   readonly identity?: ClusterIdentity;
@@ -156,6 +160,9 @@ export async function openCluster(
     kube === null || options.undoPods === undefined ? undefined : undoPods(kube, options.undoPods);
   const undoTimers = clusterUndoTimers(context, operations, options.guardian, pods);
   const metrics = clusterMetrics({ layout, machines, members, clients, kube });
+  const apiPorts = machines.flatMap(({ name: node, settings }) =>
+    settings?.apiPort == null ? [] : [{ node, port: settings.apiPort }],
+  );
   const close = opening.keep();
   return {
     type,
@@ -215,6 +222,8 @@ export async function openCluster(
     perform: (op, signal) => operations.perform(withCurrentNames(op, context), signal),
     describe: operations.describe,
     needs: operations.needs,
+    restarts: clusterRestarts(context),
+    ...(apiPorts.length > 0 && { apiPorts }),
     autoUndo: undoTimers.who,
     armUndoTimer: undoTimers.arm,
     runnerWatch: undoTimers.watch,

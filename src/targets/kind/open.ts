@@ -3,6 +3,7 @@
 
 import { toLimits } from "../../core/limits.ts";
 import type { Target } from "../../core/target/target.ts";
+import type { OpenRequest } from "../../core/target/target-type.ts";
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
@@ -26,7 +27,7 @@ import { withReleases } from "./releases.ts";
 
 const RELAY_LIMIT = say`Firedrill reached etcd and the API servers through a relay beside the nodes. Measured times include its delay, and time in which it was slow or down counts as not sampled.`;
 
-export interface OpenKindOptions {
+export interface OpenKindOptions extends Pick<OpenRequest, "apiPorts"> {
   readonly home: string;
   readonly name: string;
   /** Prompts a person. Without it the target cannot run manual steps. */
@@ -86,6 +87,7 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
         relay === null ? machines : machines.map((each) => ({ ...each, relayed: relay.ports })),
       relayed: relay?.ports,
       kube: { front, kubeconfig: null, context: null },
+      apiPorts: options.apiPorts,
       environment: disposable ? "disposable" : "staging",
       throwAway: isOwnCluster(record, containers) && record?.throwAway === true,
       dir,

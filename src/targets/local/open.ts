@@ -18,6 +18,7 @@ import { findDiskResidue, runHere } from "./operations/disks.ts";
 import type { LocalContext } from "./operations/op-table.ts";
 import { localConnection, localPerformer } from "./operations/perform.ts";
 import { findResidue } from "./operations/residue-scan.ts";
+import { localRestarts } from "./restarts.ts";
 import { type Control, connectControl } from "./supervision/control-client.ts";
 import { readTarget, type TargetFile, targetDir, targetPaths } from "./target-file.ts";
 
@@ -106,6 +107,7 @@ export async function openLocal(
     perform: performer.perform,
     describe: performer.describe,
     needs: performer.needs,
+    restarts: localRestarts(target, paths, performer.readState),
     armUndoTimer: (undoTimer, signal) =>
       armUndoTimer(control, undoTimer, { connection: () => connection, dir: paths.dir }, signal),
     runnerWatch: supervisorWatch(control),

@@ -86,6 +86,7 @@ export async function openFromRead(
       workers,
       kube: kubeAccess(profile, firstRead),
       ...(profile.etcd === null ? {} : { etcd: profile.etcd }),
+      apiPorts: request.apiPorts,
       environment: rules.environment,
       ...(identity === null ? {} : { identity }),
       throwAway: false,

@@ -5,7 +5,7 @@ import type { Residue } from "../../../src/core/target/target.ts";
 import { namespacesResidue } from "../../../src/operations/etcd/residue.ts";
 import { performKubeOp } from "../../../src/operations/kube/ops.ts";
 import { findKubeResidue } from "../../../src/operations/kube/residue/residue.ts";
-import { problemMessage, undoProblems } from "../../../src/runner/undo/undo.ts";
+import { problemMessage, undoProblems } from "../../../src/runner/undo/verify-undone.ts";
 import { messageText } from "../../../src/text/say.ts";
 import { fakeKube } from "../../support/fake-kube.ts";
 import { memoryTarget } from "../../support/memory-target.ts";

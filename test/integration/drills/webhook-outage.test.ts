@@ -11,7 +11,7 @@ import { webhookOutage } from "../../../src/drills/webhook-outage/index.ts";
 import type { KubeOp } from "../../../src/operations/kube/calls.ts";
 import { performKubeOp } from "../../../src/operations/kube/ops.ts";
 import { findKubeResidue } from "../../../src/operations/kube/residue/residue.ts";
-import { undoProblems } from "../../../src/runner/undo/undo.ts";
+import { undoProblems } from "../../../src/runner/undo/verify-undone.ts";
 import { type FakeKube, fakeKube } from "../../support/fake-kube.ts";
 import { contextFor, memoryTarget } from "../../support/memory-target.ts";
 

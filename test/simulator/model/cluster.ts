@@ -14,6 +14,7 @@ import { type FakeMachines, settleMachines } from "../../support/fake-machines.t
 import { runControllers } from "./controllers.ts";
 import { noteElection } from "./etcd.ts";
 import { addObjects } from "./objects.ts";
+import { noteStarts } from "./restarts.ts";
 import type { Traits } from "./traits.ts";
 
 /** Controllers react to a change after this long. */
@@ -46,6 +47,12 @@ function initialState() {
     placedSnapshot: null as FakeData | null,
     /** Members whose settings hold --force-new-cluster. */
     forced: new Set<string>(),
+    /** Members that were started with another quota. */
+    quotas: new Map<string, number>(),
+    /** By process, its pid and when it got that. */
+    starts: new Map<string, { pid: number | null; atMs: number }>(),
+    /** By put-back operation, member or node, and tag: until when other data or keys were in use. */
+    receipts: new Map<string, number>(),
     timers: new Map<string, { timer: UndoTimerState; dueMs: number; watchesRunner: boolean }>(),
     /** The database inside the cluster. `primary` is a pod's uid. */
     database: { primary: "", rows: [] as { n: number; atMs: number }[] },
@@ -115,6 +122,7 @@ export function createCluster(options: ClusterOptions, saved?: SavedCluster): Cl
       settle(etcd);
       noteElection(cluster);
       settleMachines({ machines, plane, cluster: etcd });
+      noteStarts(cluster);
       runRound();
     },
     hasLasted: (condition, ms) => {

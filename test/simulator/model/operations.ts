@@ -5,6 +5,7 @@ import { isNodeReady, type Node } from "../../../src/core/kube/objects.ts";
 import { type Op, type OpOf, opFacts } from "../../../src/core/operations/index.ts";
 import type { KubeOp } from "../../../src/operations/kube/calls.ts";
 import { performKubeOp } from "../../../src/operations/kube/ops.ts";
+import { flagValue } from "../../../src/system/flag-of.ts";
 import { requireDrained } from "../../../src/targets/cluster/operations/upgrade/gate.ts";
 import { say } from "../../../src/text/say.ts";
 import { sleep } from "../../../src/util/clock.ts";
@@ -19,6 +20,7 @@ import { isKubeletHeard } from "./controllers.ts";
 import { damageData, markData, salvageData } from "./damage.ts";
 import { awaitElection, dropUnsynced, isElecting, noteElection, USUAL_SYNC_MS } from "./etcd.ts";
 import { installRelease } from "./release.ts";
+import { withReceipt } from "./restarts.ts";
 
 const OPERATION_MS = 50;
 const PERSON_MS = 10_000;
@@ -90,6 +92,11 @@ const TIMED: {
   },
   "member.start": (op, { cluster }) => {
     const hadQuorum = cluster.etcd.leader !== null;
+    if (cluster.etcd.members.get(op.member)?.running === false) {
+      const quota = flagValue(op.extraArgs ?? [], "quota-backend-bytes");
+      if (quota === undefined) cluster.state.quotas.delete(op.member);
+      else cluster.state.quotas.set(op.member, Number(quota));
+    }
     const evidence = applyFake(cluster, op);
     if (!hadQuorum) cluster.state.election.endsAtMs += cluster.traits.replayMs;
     return evidence;
@@ -103,6 +110,8 @@ const TIMED: {
     await sleep(cluster.traits.restoreMs, signal);
     return applyFake(cluster, op);
   },
+  "data.bringBack": putBack,
+  "pki.bringBack": putBack,
   "release.change": installRelease,
   "data.mark": markData,
   "data.damage": damageData,
@@ -140,6 +149,10 @@ export function applyFake(cluster: Cluster, op: Op): Json {
   );
   cluster.react();
   return evidence;
+}
+
+function putBack(op: OpOf<"data.bringBack" | "pki.bringBack">, { cluster }: Performing): Json {
+  return withReceipt(cluster, op, () => applyFake(cluster, op));
 }
 
 function setDisk(

@@ -15,6 +15,7 @@ import { openApi, readRenewTime } from "./api.ts";
 import type { Cluster } from "./cluster.ts";
 import { awaitElection, readPeers, USUAL_SYNC_MS, viewEtcd } from "./etcd.ts";
 import { scanCluster } from "./residue.ts";
+import { restartReader } from "./restarts.ts";
 
 const QUOTA_BYTES = 16 * 1024 ** 2;
 
@@ -72,6 +73,7 @@ export function readingTarget(cluster: Cluster): Target {
       // Probes find their cluster by `front`.
       kube: hasKubernetes ? { kubeconfig: "", context: null, servers, front: name } : null,
     }),
+    restarts: restartReader(cluster),
     describe: ({ op }) => op,
     residue: (_ignoreTags, signal) => scanCluster(cluster, signal),
   };
@@ -88,6 +90,7 @@ function patientReader(cluster: Cluster): EtcdReader {
   const reader = etcdReader(cluster.etcd, QUOTA_BYTES);
   return {
     ...reader,
+    quotaBytes: async (member) => cluster.state.quotas.get(member) ?? QUOTA_BYTES,
     range: (prefix, signal) =>
       awaitElection(cluster, signal).then(() => reader.range(prefix, signal)),
     canary: (signal) => awaitElection(cluster, signal).then(() => reader.canary(signal)),

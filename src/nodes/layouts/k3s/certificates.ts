@@ -75,6 +75,7 @@ export function certificateProcedures({
         signal,
       );
     },
+    folder: server,
     staleHint: say`restart ${serverUnit}; its certificates are in ${`${server}/tls`}`,
     copyAside: {
       perform: ({ tag }, machine, signal) => call(machine, "copy_pki", tag, signal),

@@ -15,6 +15,11 @@ const LIST_PROCESSES = readScript(import.meta.url, "list-processes.sh");
 /** k3s logs the arguments of its parts as it starts them. */
 const PRINT_LOGGED_ARGUMENTS = readScript(import.meta.url, "print-logged-arguments.sh");
 
+/** There is no manifest, so this prints the two settings that Firedrill reads from one. */
+function printApiSettings(dataDir: string): string {
+  return readScript(import.meta.url, "print-api-settings.sh", { DATA_DIR: dataDir });
+}
+
 export function k3s(dataDir: string): Layout {
   const flavour: Flavour = {
     title: "k3s",
@@ -35,10 +40,7 @@ export function k3s(dataDir: string): Layout {
       kubeProcess: say`in k3s the API server, etcd and the kubelet are one process, so no part of it can fail alone`,
     },
     shell: {
-      // There is no manifest, so this prints the two settings that Firedrill reads from one.
-      manifests: `echo "== manifest apiserver"
-sed -n 's/^ *server: .*:\\([0-9]*\\)$/  - --secure-port=\\1/p' /etc/rancher/k3s/k3s.yaml 2>/dev/null
-[ ! -d ${dataDir}/server/db/etcd/member ] || echo "  - --etcd-servers=https://127.0.0.1:2379"`,
+      manifests: printApiSettings(dataDir),
       programs: `echo "== kubelet"; k3s --version 2>/dev/null
 echo "== runtime"; grep -s sandbox ${dataDir}/agent/etc/containerd/config.toml`,
       arguments: `echo "== args etcd"\n${printEtcdArguments(flavour)}\n${PRINT_LOGGED_ARGUMENTS}`,

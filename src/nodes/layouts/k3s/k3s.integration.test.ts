@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import { type ShellNode, shellNode } from "../../../../test/support/shell-node.ts";
 import { findNeeds } from "../../../operations/need-checks.ts";
+import { readSettings } from "../../../targets/cluster/connection/control-planes.ts";
 import { nodeSetup, scanNode } from "../../../targets/cluster/inspect/scan.ts";
 import { frontAddresses } from "../../../targets/cluster/operations/network/node-routes.ts";
 import { buildMember } from "../../../targets/cluster/places.ts";
@@ -216,4 +217,38 @@ test("isolating an agent from the servers also blocks its join address", async (
       '{\n  "ServerURL": "https://192.0.2.9:6443",\n  "ServerAddresses": []\n}',
   });
   expect(await frontAddresses(machine, layout, signal)).toEqual(["192.0.2.9"]);
+});
+
+const RESET_FLAG = "data/server/db/reset-flag";
+const SETTINGS = "etc/rancher/k3s/config.yaml";
+
+test.each<[string, Record<string, string>, number]>([
+  ["a running server", {}, 6444],
+  ["a stopped server", { active: "" }, 6443],
+  ["a server that has just been reset", { [RESET_FLAG]: "" }, 6443],
+  [
+    "a stopped server with a setting",
+    { active: "", [SETTINGS]: 'https-listen-port: "7443"' },
+    7443,
+  ],
+  [
+    "a stopped server with a later setting",
+    {
+      active: "",
+      [SETTINGS]: "https-listen-port: 7443\n",
+      [`${SETTINGS}.d/port.yaml`]: "https-listen-port: 8443 # not 9443\n",
+    },
+    8443,
+  ],
+])("k3s.yaml says 6444, and the API's port on %s is found", async (_name, files, apiPort) => {
+  const node = shellNode("k3s.service");
+  node.write({
+    "etc/rancher/k3s/k3s.yaml": "    server: https://127.0.0.1:6444\n",
+    "data/server/db/.fd-a-1/member/member/wal": "",
+    ...files,
+  });
+  expect(await readSettings(node.machine, on(node).layout, signal)).toMatchObject({
+    apiPort,
+    etcdServers: ["https://127.0.0.1:2379"],
+  });
 });

@@ -20,8 +20,12 @@ export const UPGRADE_COPY_ASIDE: string = readScript(
 
 /** Prints whether the copy exists and whether its upgrade has begun. $1 the copy. */
 export const UPGRADE_STATE = `
-if [ -e "$1/begun" ]; then echo begun; elif [ -d "$1" ]; then echo copied; else echo none; fi
+if [ -e "$1/begun" ] && [ -e "$1/restored" ]; then echo restored
+elif [ -e "$1/begun" ]; then echo begun; elif [ -d "$1" ]; then echo copied; else echo none; fi
 `;
+
+/** $1 the copy. */
+export const UPGRADE_MARK_RESTORED = 'sync && : > "$1/restored" && sync';
 
 const STAMPS = readScript(import.meta.url, "scripts/upgrade-stamps.sh", { LIST });
 

@@ -21,6 +21,7 @@ import {
   UPGRADE_DISCARD,
   UPGRADE_END_KUBEADM,
   UPGRADE_INSTALL,
+  UPGRADE_MARK_RESTORED,
   UPGRADE_RESTORE,
   UPGRADE_STATE,
 } from "./upgrade-scripts.ts";
@@ -120,6 +121,14 @@ export const kubeadmUpgrade: UpgradeProcedures = {
     ),
   hasChanged,
   putBack,
+  markRestored: (machine, tag, signal) =>
+    runScript(
+      machine,
+      UPGRADE_MARK_RESTORED,
+      [upgradeAside(tag)],
+      { timeoutMs: SHORT_MS, what: say`recording the rollback` },
+      signal,
+    ),
   discard: (machine, tag, signal) =>
     runScript(
       machine,
@@ -314,7 +323,7 @@ async function readUpgradeState(
     { timeoutMs: SHORT_MS, what: say`looking for the pre-upgrade backup` },
     signal,
   );
-  return state === "begun" || state === "copied" ? state : "none";
+  return state === "begun" || state === "copied" || state === "restored" ? state : "none";
 }
 
 function needsNewPrograms(machine: NodeMachine, op: UpgradePlanOp | UpgradeNodeOp): NeedCheck {

@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
 import { mentions, reports } from "../../../../test/support/message-values.ts";
 import { kubeconfigText } from "../../../clients/kube/kubeconfig-text.ts";
+import type { ApiPort } from "../../../core/target/restarts.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { messageText } from "../../../text/say.ts";
 import { createPki, type Pki } from "../../local/pki.ts";
@@ -51,10 +52,13 @@ function controlPlane(name: string): FakeNode {
   node.onScript = () => `== manifest\na name=${name}`;
   return node;
 }
-const connect = async (own: Partial<KubeEndpoint> = {}): Promise<ClusterAccess> => {
+const connect = async (
+  own: Partial<KubeEndpoint> = {},
+  apiPorts: ApiPort[] = [],
+): Promise<ClusterAccess> => {
   const kube = { front: "https://127.0.0.1:4711", kubeconfig: null, context: null, ...own };
   open = await connectCluster(
-    { name: "drill", layout: kubeadm, machines: nodes, kube, dir: home },
+    { name: "drill", layout: kubeadm, machines: nodes, kube, dir: home, apiPorts },
     never,
   );
   return open;
@@ -184,6 +188,14 @@ test("an API server's port is read from its manifest, and remembered while its m
     "https://10.0.0.2:9443",
   ]);
   expect(machines[0]?.settings?.hostName).toBe("host");
+});
+
+test("a port that a run has journaled overrules the machine's own", async () => {
+  nodeOf("cp-1").onScript = (text) =>
+    text.startsWith("uname") ? "Host\n== manifest apiserver\n    - --secure-port=6444\n" : "";
+  const { connection } = await connect({}, [{ node: "cp-1", port: 7443 }]);
+  rmSync(join(home, "control-planes.json"), { force: true });
+  expect(connection.kube?.servers[0]?.url).toBe("https://10.0.0.1:7443");
 });
 
 test("an etcd in Docker is queried but not controlled", async () => {

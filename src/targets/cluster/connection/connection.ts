@@ -7,6 +7,7 @@ import { readKubeconfig } from "../../../clients/kube/config.ts";
 import { kubeconfigText } from "../../../clients/kube/kubeconfig-text.ts";
 import { createError } from "../../../core/errors.ts";
 import type { KubeConnection } from "../../../core/kube/client.ts";
+import type { ApiPort } from "../../../core/target/restarts.ts";
 import type { Connection } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import type { FoundEtcd, Layout } from "../../../nodes/layouts/layout.ts";
@@ -57,6 +58,7 @@ export interface ClusterAccessOptions {
   /** If absent, etcd is discovered on the machines. */
   readonly etcd?: EtcdEndpoints;
   readonly relayed?: RelayedPorts | undefined;
+  readonly apiPorts?: readonly ApiPort[] | undefined;
   /** Private parent of the keys folder. */
   readonly dir: string;
 }

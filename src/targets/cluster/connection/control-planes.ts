@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import { z } from "zod";
+import type { ApiPort } from "../../../core/target/restarts.ts";
 import type { ControlPlaneSettings, NodeMachine } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { flagValue } from "../../../system/flag-of.ts";
@@ -45,14 +46,20 @@ export async function readSettings(
 
 /**
  * Adds settings to the machines. An unresponsive one gets its remembered settings, or else the
- * others' port.
+ * others' port. A port in `apiPorts` overrules both.
  */
 export async function withSettings(
   {
     machines,
     layout,
     dir,
-  }: { readonly machines: readonly NodeMachine[]; readonly layout: Layout; readonly dir: string },
+    apiPorts = [],
+  }: {
+    readonly machines: readonly NodeMachine[];
+    readonly layout: Layout;
+    readonly dir: string;
+    readonly apiPorts?: readonly ApiPort[] | undefined;
+  },
   answers: (machine: NodeMachine) => boolean,
   signal: AbortSignal,
 ): Promise<readonly NodeMachine[]> {
@@ -67,6 +74,8 @@ export async function withSettings(
       if (settings !== undefined) known[machine.name] = settings;
     }),
   );
+  for (const { node, port } of apiPorts)
+    known[node] = { hostName: node, etcdServers: [], ...known[node], apiPort: port };
   const [other] = Object.values(known);
   if (other === undefined) return machines;
   remember(file, known);

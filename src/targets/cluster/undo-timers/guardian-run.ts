@@ -1,9 +1,10 @@
 // The guardian process's main routine.
 
 import { errorLine } from "../../../core/errors.ts";
-import { opSubject, rewindsEtcd } from "../../../core/operations/index.ts";
+import { type Op, opSubject, rewindsEtcd } from "../../../core/operations/index.ts";
 import { pollReads } from "../../../core/patient-read.ts";
 import type { Target } from "../../../core/target/target.ts";
+import { areStopsNeedless, withoutStops } from "../../../operations/needless-stops.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
@@ -71,6 +72,7 @@ async function fire(
   let failed = false;
   let switched = false;
   let target: Target | null = null;
+  let due: readonly Op[] = ops;
   try {
     for (const op of ops) {
       const what = [op.op, opSubject(op)].join(" ").trim();
@@ -82,13 +84,14 @@ async function fire(
       }
       try {
         target ??= await openWithRetry(open);
-        if (op === ops[0] && rewindsEtcd(ops)) await waitForNodeTimers(target, id);
+        if (op === ops[0]) due = await listDueOps(target, id, ops);
       } catch (error) {
         return {
           failed: true,
           did: [...did, `the target could not be opened: ${errorLine(error)}`],
         };
       }
+      if (!due.includes(op)) continue;
       using budget = deadline(
         what,
         op.op === "upgrade.rollBack" ? ROLL_BACK_BUDGET_MS : OP_BUDGET_MS,
@@ -106,6 +109,13 @@ async function fire(
     await target?.[Symbol.asyncDispose]();
   }
   return { failed, did };
+}
+
+/** The whole undo, or the undo without its stops if the cluster has been repaired meanwhile. */
+async function listDueOps(target: Target, id: string, ops: readonly Op[]): Promise<readonly Op[]> {
+  if (rewindsEtcd(ops)) await waitForNodeTimers(target, id);
+  using budget = deadline(id, OP_BUDGET_MS);
+  return (await areStopsNeedless(target, ops, {}, budget.signal)) ? withoutStops(ops) : ops;
 }
 
 /**

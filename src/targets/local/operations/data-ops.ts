@@ -22,6 +22,7 @@ import {
   restoreData,
   restorePart,
 } from "./data-restore.ts";
+import { leaveReceipt, receiptPath } from "./receipts.ts";
 
 /**
  * Free space that a running etcd needs besides the copy, since it preallocates its write-ahead log
@@ -58,7 +59,7 @@ export async function performDataOp(
     case "data.copyAside":
       return copyAside(data, asidePath(data, op.tag), signal);
     case "data.bringBack":
-      return bringBack(data, asidePath(data, op.tag));
+      return bringBack(data, op.tag);
     case "data.discardAside":
       return discardAside(data, asidePath(data, op.tag));
     case "data.flip":
@@ -144,7 +145,8 @@ async function copyAside(data: string, aside: string, signal: AbortSignal): Prom
   return { path: aside, did: "copied", sizeBytes };
 }
 
-async function bringBack(data: string, aside: string): Promise<Json> {
+async function bringBack(data: string, tag: string): Promise<Json> {
+  const aside = asidePath(data, tag);
   const discarded = `${aside}.discarded`;
   for (const part of [`${aside}.part`, restorePart(data)])
     await rm(part, { recursive: true, force: true });
@@ -152,8 +154,10 @@ async function bringBack(data: string, aside: string): Promise<Json> {
     // Without an aside, the data that was about to be discarded may be the only copy.
     if ((await exists(discarded)) && !(await exists(data))) await renameDurably(discarded, data);
     else await rm(discarded, { recursive: true, force: true });
+    if (!(await exists(receiptPath(data, tag)))) await leaveReceipt(data, tag, [data]);
     return { path: data, did: "nothing: nothing was aside" };
   }
+  await leaveReceipt(aside, tag, [aside, data, discarded]);
   // 1. Move the current data away. After a crash here, the retry finds the aside and continues with 2.
   if (await exists(data)) {
     await rm(discarded, { recursive: true, force: true });

@@ -69,7 +69,7 @@ test("the copy is private and complete, and restoring it returns bytes and modes
   expect(read("admin.conf")).toEqual(["admin", 0o600]);
   expect(lstatSync(join(from, "pki/ca.key")).ino).toBe(untouched);
   expect(readdirSync(join(from, "pki")).toSorted()).toEqual(["ca.key", "etcd"]);
-  expect(readdirSync(join(root, "own", "pki"))).toEqual([]);
+  expect(readdirSync(join(root, "own", "pki"))).toEqual([".back-fd-ab12-1"]);
   expect(await sh(PKI_BRING_BACK)).toBe("nothing: nothing was aside");
 });
 
@@ -113,7 +113,7 @@ test("a running renewal is killed before the restore", async () => {
   expect(await sh(PKI_BRING_BACK)).toBe("put back 1 files");
   expect((await renewing).exitCode).not.toBe(0);
   expect(read("admin.conf")).toEqual(["admin", 0o600]);
-  expect(readdirSync(join(root, "own", "pki"))).toEqual([]);
+  expect(readdirSync(join(root, "own", "pki"))).toEqual([".back-fd-ab12-1"]);
 });
 
 test("an interrupted restore resumes", async () => {

@@ -41,6 +41,15 @@ copy_data_aside() {
   echo "copied $fd_size"
 }
 
+# TAG DATA FOLDER…: leaves a receipt in DATA, with the time of the last write below the folders.
+# Without a receipt a later undo only restarts more, so a failure here doesn't stop this one.
+fd_leave_receipt() {
+  fd_receipt=$2/__DATA_RECEIPT__$1
+  shift 2
+  fd_last=$(find "$@" -type f ! -name '__DATA_RECEIPT__*' -exec ls -t {} + 2>/dev/null | head -n 1)
+  [ -z "$fd_last" ] || touch -r "$fd_last" "$fd_receipt" 2>/dev/null || true
+}
+
 bring_back_data() {
   rm -rf "$fd_data/__RESTORE_PART__" __RESTORE_FILES__ || return 1
   if fd_is_old "$1"; then bring_back_old_data "$1"; return; fi
@@ -49,9 +58,11 @@ bring_back_data() {
     # Nothing is set aside, so the data that was about to be discarded is the only copy.
     if [ -e "$fd_aside/discarded" ] && [ ! -e "$fd_live" ]; then mv -T "$fd_aside/discarded" "$fd_live" || return 1; fi
     rm -rf "$fd_aside" || return 1
+    [ -e "$fd_live/__DATA_RECEIPT__$1" ] || fd_leave_receipt "$1" "$fd_live" "$fd_live"
     echo nothing
     return 0
   fi
+  fd_leave_receipt "$1" "$fd_aside/member" "$fd_aside" "$fd_live"
   # 1. Move the current data away. If interrupted here, the next attempt continues with 2.
   if [ -e "$fd_live" ]; then rm -rf "$fd_aside/discarded" && mv -T "$fd_live" "$fd_aside/discarded" || return 1; fi
   # 2. Move the saved data back. If interrupted here, the next attempt continues with 3.

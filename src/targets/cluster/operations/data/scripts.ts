@@ -4,6 +4,7 @@
 // folder, .<tag>/member is data set or copied aside; .<tag>/part and .<tag>/discarded are
 // unfinished work. etcd ignores such names.
 
+import { DATA_RECEIPT } from "../../../../core/target/restarts.ts";
 import type { Layout } from "../../../../nodes/layouts/layout.ts";
 import { OWN } from "../../../../nodes/layouts/own-paths.ts";
 import { readScript } from "../../../../system/read-script.ts";
@@ -29,6 +30,7 @@ export const DATA_FOLDER = "fd_data=$1; shift\n";
 export const DATA_FUNCTIONS: string = readScript(import.meta.url, "data-functions.sh", {
   RESTORE_PART,
   RESTORE_FILES,
+  DATA_RECEIPT,
 });
 
 /**

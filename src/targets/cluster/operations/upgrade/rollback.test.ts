@@ -7,6 +7,7 @@ import {
   UPGRADE_CHANGED,
   UPGRADE_DISCARD,
   UPGRADE_END_KUBEADM,
+  UPGRADE_MARK_RESTORED,
   UPGRADE_RESTORE,
   UPGRADE_STATE,
 } from "../../../../nodes/layouts/kubeadm/upgrade-scripts.ts";
@@ -24,7 +25,7 @@ const op = {
   bumpRevision: 1000,
 } as const satisfies Op;
 
-type State = "none" | "copied" | "begun";
+type State = "none" | "copied" | "begun" | "restored";
 type Files = "changed" | "unchanged" | "changed as kubeadm ends" | "unreadable";
 
 /**
@@ -56,6 +57,7 @@ function cluster(
       };
       const what = names[text] ?? "?";
       did.push(`${what} ${name}`);
+      if (text === UPGRADE_MARK_RESTORED) states[name] = "restored";
       if (text === UPGRADE_DISCARD) states[name] = "none";
       return ok();
     };
@@ -169,7 +171,7 @@ test("etcd is restored on all members, in order, even if only one node began upg
 
 test("an interrupted rollback starts over, keeping the copies and snapshot until the end", async () => {
   const states: Record<string, State> = { "cp-1": "begun", "cp-2": "begun", "w-1": "begun" };
-  const { did, run } = cluster(states, "wait.answers");
+  const { did, run } = cluster(states, "data.restore");
   await expect(run()).rejects.toThrow("interrupted");
   expect(states).toEqual({ "cp-1": "begun", "cp-2": "begun", "w-1": "begun" });
   expect(did.some((one) => one.startsWith("discard ") || one === "snapshot.remove")).toBe(false);
@@ -177,6 +179,17 @@ test("an interrupted rollback starts over, keeping the copies and snapshot until
   await run();
   expect(did.indexOf("data.discardAside cp-1")).toBeLessThan(did.indexOf("data.setAside cp-1"));
   expect(did).toContain("restore w-1");
+});
+
+test("a rollback that was interrupted after its restore only starts the control plane", async () => {
+  const { did, run } = cluster({ "cp-1": "begun", "w-1": "begun" }, "wait.apiReady");
+  await expect(run()).rejects.toThrow("interrupted");
+  did.length = 0;
+  await run();
+  expect(did.filter((one) => /stop|setAside|data\.restore/.test(one))).toEqual([]);
+  expect(did).toEqual(
+    expect.arrayContaining(["member.start cp-2", "component.start scheduler-cp-2", "restore w-1"]),
+  );
 });
 
 test("when the first copy is gone etcd is not restored a second time", async () => {

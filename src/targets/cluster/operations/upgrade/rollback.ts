@@ -12,8 +12,9 @@ import type { Perform } from "../family.ts";
 type RollBackOp = OpOf<"upgrade.rollBack">;
 
 /**
- * Rolls back the nodes that the upgrade changed. It starts over after an interruption, and does
- * nothing once complete.
+ * Rolls back the nodes that the upgrade changed. After an interruption it starts over, unless the
+ * control plane already has its old files and data: a second restore would cause a new outage, and
+ * lose writes. It does nothing once complete.
  */
 export async function rollBack(
   op: RollBackOp,
@@ -27,7 +28,9 @@ export async function rollBack(
   for (const machine of machines)
     states.set(machine.name, await upgrade.stateOf(machine, op.tag, signal));
   const initialStates = Object.fromEntries(states);
-  const begun = machines.filter(({ name }) => states.get(name) === "begun");
+  const begun = machines.filter(({ name }) =>
+    ["begun", "restored"].includes(states.get(name) ?? ""),
+  );
   const done: string[] = [];
   for (const machine of begun) await upgrade.abort(machine, signal);
   // Checked only now, because a running kubeadm could still make its first change.
@@ -37,15 +40,14 @@ export async function rollBack(
   }
   // The first node is upgraded first, so unless it has changed, the control plane is untouched or
   // already restored.
-  if (changed.some(({ name }) => name === op.controlPlanes[0])) {
-    await rollControlPlaneBack(
-      op,
-      context.members.map((member) => member.name),
-      changed,
-      upgrade,
-      signal,
-      perform,
-    );
+  const first = changed.find(({ name }) => name === op.controlPlanes[0]);
+  if (first !== undefined) {
+    const members = context.members.map((member) => member.name);
+    if (states.get(first.name) !== "restored") {
+      await restoreControlPlane(op, members, changed, upgrade, signal, perform);
+      await upgrade.markRestored(first, op.tag, signal);
+    }
+    await startControlPlane(op, members, signal, perform);
     done.push(`control plane restored from ${op.snapshot}`);
   }
   for (const machine of changed.filter(({ controlPlane }) => !controlPlane)) {
@@ -66,8 +68,8 @@ export async function rollBack(
   return { was: initialStates, did: done.length === 0 ? nothing : done };
 }
 
-/** Independent steps run on all nodes in parallel, because the API is down meanwhile. */
-async function rollControlPlaneBack(
+/** Stops the control plane and restores it. Steps run on all nodes in parallel, because the API is down meanwhile. */
+async function restoreControlPlane(
   op: RollBackOp,
   members: readonly string[],
   changed: readonly NodeMachine[],
@@ -76,22 +78,18 @@ async function rollControlPlaneBack(
   perform: Perform,
 ): Promise<void> {
   const { controlPlanes, tag, snapshot, bumpRevision } = op;
-  const onAll = async (each: (node: string) => Promise<unknown>): Promise<void> =>
-    void (await Promise.all(controlPlanes.map(each)));
-  const onMembers = async (each: (member: string) => Promise<unknown>): Promise<void> =>
-    void (await Promise.all(members.map(each)));
   for (const role of ["controller-manager", "scheduler", "apiserver"] as const) {
-    await onAll((node) =>
+    await onEach(controlPlanes, (node) =>
       perform({ op: "component.stop", component: componentName(role, node), how: "kill" }, signal),
     );
   }
-  await onMembers((member) => perform({ op: "member.stop", member, how: "kill" }, signal));
+  await onEach(members, (member) => perform({ op: "member.stop", member, how: "kill" }, signal));
   await Promise.all(
     changed
       .filter(({ controlPlane }) => controlPlane)
       .map((machine) => upgrade.putBack(machine, tag, signal)),
   );
-  await onMembers(async (member) => {
+  await onEach(members, async (member) => {
     // Data left by an interrupted rollback is obsolete; the snapshot replaces it.
     await perform({ op: "data.discardAside", member, tag }, signal);
     await perform({ op: "data.setAside", member, tag }, signal);
@@ -106,17 +104,32 @@ async function rollControlPlaneBack(
     };
     await perform(restore, signal);
   });
-  await onMembers((member) => perform({ op: "member.start", member }, signal));
+}
+
+async function startControlPlane(
+  { controlPlanes, tag }: RollBackOp,
+  members: readonly string[],
+  signal: AbortSignal,
+  perform: Perform,
+): Promise<void> {
+  await onEach(members, (member) => perform({ op: "member.start", member }, signal));
   await perform({ op: "wait.answers", members: [...members], withLeader: true }, signal);
   const servers = controlPlanes.map((node) => componentName("apiserver", node));
-  await onAll((node) =>
+  await onEach(controlPlanes, (node) =>
     perform({ op: "component.start", component: componentName("apiserver", node) }, signal),
   );
   await perform({ op: "wait.apiReady", components: servers }, signal);
   for (const role of ["controller-manager", "scheduler"] as const) {
-    await onAll((node) =>
+    await onEach(controlPlanes, (node) =>
       perform({ op: "component.start", component: componentName(role, node) }, signal),
     );
   }
-  await onMembers((member) => perform({ op: "data.discardAside", member, tag }, signal));
+  await onEach(members, (member) => perform({ op: "data.discardAside", member, tag }, signal));
+}
+
+async function onEach(
+  names: readonly string[],
+  act: (name: string) => Promise<unknown>,
+): Promise<void> {
+  await Promise.all(names.map(act));
 }
