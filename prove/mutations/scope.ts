@@ -13,6 +13,7 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
   ],
   guards: [
     "src/runner/guards/*.ts",
+    "src/core/etcd/links.ts",
     "src/features/sites/runner/guards.ts",
     "src/targets/cluster/operations/require-trace.ts",
     "src/targets/profile/auto-repair.ts",

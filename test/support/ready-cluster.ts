@@ -6,6 +6,7 @@ import type { Pair } from "../../src/core/etcd/partition.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
 import type { MetricComponent, MetricsPage } from "../../src/core/target/metrics.ts";
 import type { ClockOffset, Healer } from "../../src/core/target/precautions.ts";
+import type { ReadSettings } from "../../src/core/target/process-settings.ts";
 import type { NodeCertificate, Target } from "../../src/core/target/target.ts";
 import type { ClusterView, MemberView } from "../../src/core/target/view.ts";
 import { collect, type OutsideCluster } from "../../src/features/readiness/collect.ts";
@@ -16,6 +17,7 @@ import { ENGLISH, type Language } from "../../src/text/say.ts";
 import { fakePeers } from "./fake-peers.ts";
 import { fakeTraffic } from "./fake-traffic.ts";
 import { memoryTarget } from "./memory-target.ts";
+import { inVirtualTime } from "./virtual-clock.ts";
 
 // oxlint-disable-next-line typescript/no-explicit-any -- tests reach into objects as the API serves them
 type ApiObject = any;
@@ -40,6 +42,7 @@ export interface ReadyCluster {
   readonly etcdSettings: Map<string, string>;
   /** By node, the addresses that its kubelet dials instead of a local balancer. */
   readonly kubeletServers: Map<string, readonly string[]>;
+  settings: ReadSettings;
   readonly certificates: NodeCertificate[];
   readonly clocks: ClockOffset[];
   readonly healers: Healer[];
@@ -146,6 +149,7 @@ export function readyCluster(): ReadyCluster {
     quotaBytes: 2 ** 31,
     etcdSettings: new Map(),
     kubeletServers: new Map(PLANES.map((node) => [node, [`address-of-${node}`]])),
+    settings: fakeSettings(),
     certificates: [certificate("apiserver", 300, false), certificate("ca", 3000, true)],
     clocks: PLANES.map((node) => ({ node, offsetMs: 20, withinMs: 5 })),
     healers: [],
@@ -176,6 +180,21 @@ export function readyCluster(): ReadyCluster {
   };
 }
 
+/** Every control plane has the defaults, except for these flags of cp-3's API server. */
+export function fakeSettings(third: Readonly<Record<string, string>> = {}): ReadSettings {
+  const toFlags = (flags: typeof third) =>
+    new Map(Object.entries(flags).map(([flag, value]) => [flag, [value]]));
+  const local = toFlags({ kubeconfig: "https://127.0.0.1:6443" });
+  const usual = { "etcd-servers": "https://127.0.0.1:2379", "service-account-issuer": "a" };
+  return async (node) =>
+    new Map([
+      ["apiserver", toFlags({ ...usual, ...(node === "cp-3" && third) })],
+      ["controller-manager", local],
+      ["scheduler", local],
+      ["etcd", new Map()],
+    ]);
+}
+
 /** A histogram of a hundred observations of exactly this many seconds. */
 export function histogram(name: string, seconds: number, labels = ""): string {
   return [seconds / 2, seconds, seconds * 2, "+Inf"]
@@ -193,9 +212,11 @@ export async function checkReady(
 ): Promise<ReadinessReport> {
   const signal = new AbortController().signal;
   const target = readyTarget(cluster);
-  const state = await collect(
-    { target, view: await target.readState(signal), outside: cluster.outside, sampleMs: 1 },
-    signal,
+  const state = await inVirtualTime(async () =>
+    collect(
+      { target, view: await target.readState(signal), outside: cluster.outside, sampleMs: 1 },
+      signal,
+    ),
   );
   const named = {
     type: "cluster",
@@ -254,6 +275,7 @@ function readyTarget(cluster: ReadyCluster): Target {
             port: 6443,
             addresses: cluster.kubeletServers.get(node) ?? ["127.0.0.1"],
           }),
+          settings: cluster.settings,
           reaches: async () => true,
           commandEffect: async () => null,
           networkService: async () => null,

@@ -28,6 +28,7 @@ import type { KubeletServer } from "./kubelet-server.ts";
 import type { ReadMetrics } from "./metrics.ts";
 import type { Need } from "./need.ts";
 import type { Precautions } from "./precautions.ts";
+import type { ReadSettings } from "./process-settings.ts";
 import type { TargetRelay } from "./relay.ts";
 import type { ApiPort, RestartReader } from "./restarts.ts";
 import type { ClusterView } from "./view.ts";
@@ -145,6 +146,8 @@ export interface MachineReader extends CommandEffectReader {
   readonly traffic: TrafficReader;
   /** Null if unknown. Absent if reading it would start a pod. */
   readonly kubeletServer?: (node: string, signal: AbortSignal) => Promise<KubeletServer | null>;
+  /** Absent if reading them would start a pod. */
+  readonly settings?: ReadSettings;
   /**
    * Running containers of a node's pods, including static pods, identified by the kubelet's labels.
    */

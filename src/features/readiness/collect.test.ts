@@ -9,14 +9,16 @@ test("with only a kubeconfig, API-based rules run and the rest are listed with a
   expect(findings).toEqual([]);
   expect(notChecked.map(({ rule }) => rule)).toEqual([
     "etcd-health",
+    "etcd-peer-links",
     "etcd-database",
     "etcd-fsync",
     "etcd-commit",
     "certificates",
     "kubelet-server",
+    "single-server",
     "clocks",
   ]);
-  expect(notChecked[4]?.why).toContain("add SSH");
+  expect(notChecked[5]?.why).toContain("add SSH");
   // Members are counted by their pods.
   expect(passed).toContain("etcd-members");
   cluster.api["/api/v1/pods"].shift();

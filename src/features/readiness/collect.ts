@@ -30,6 +30,8 @@ import {
   keepWebhooks,
   keepWorkload,
 } from "./keep.ts";
+import { collectPlaneProcesses } from "./planes/collect.ts";
+import { collectRoutes } from "./planes/collect-clients.ts";
 import type { BackupSummary, ClusterSnapshot, KitCheck, RestoreResult } from "./seen.ts";
 
 /** Data that only the caller has, from files on this machine. */
@@ -84,6 +86,10 @@ export async function collect(
     collectKubeletServers(target, view, signal),
     collectEtcdLinks(target, view, signal),
   ]);
+  const shown = { nodes: all, pods: itemsOrEmpty(pods) };
+  const planeProcesses = await collectPlaneProcesses(target, view, shown, signal);
+  const processes = itemsOrEmpty(planeProcesses);
+  const routes = await collectRoutes(target, view, { ...shown, processes }, signal);
   const counts = await sampling.finish(signal);
   // Several k3s servers without etcd share an external database.
   const isExternal = datastore === "other" && conventions.datastore === "etcd-if-labelled";
@@ -92,6 +98,8 @@ export async function collect(
     conventions: { value: conventions },
     datastore: { value: datastore },
     planes: collectPlanes(view, nodes, isExternal || isEtcdExternal(view, all, itemsOrEmpty(pods))),
+    planeProcesses,
+    routes,
     etcd,
     etcdLinks,
     nodes,

@@ -6,6 +6,7 @@ import type { Node } from "../../core/kube/objects.ts";
 import { findController } from "../../core/kube/pod-owner.ts";
 import { toBackend } from "../../core/kube/service-purpose.ts";
 import { toPlacedPod } from "../../core/target/placement.ts";
+import { findPodServers } from "./planes/hosts.ts";
 import type { AggregatedApi, PodSummary, Webhook, WorkloadSummary } from "./seen.ts";
 import { requireShape, type Shape, type Shaped } from "./shapes.ts";
 
@@ -45,6 +46,7 @@ export function keepPod(object: AnyObject): PodSummary {
   const { metadata, status: { conditions = [] } = {} } = pod;
   const containers = getObjects(object, "spec", "containers");
   const args = [...getStrings(containers[0], "command"), ...getStrings(containers[0], "args")];
+  const servers = findPodServers(containers);
   const owner = findController(metadata);
   const priority = getPath(object, "spec", "priority");
   const unplaced = conditions.find(
@@ -81,6 +83,7 @@ export function keepPod(object: AnyObject): PodSummary {
       ["emptyDir", "hostPath", "ephemeral"].some((type) => type in each),
     ),
     args,
+    ...(servers && { servers }),
     ...(metadata.labels?.["component"] === "etcd" && {
       durability: readPodDurability(containers[0], args),
     }),

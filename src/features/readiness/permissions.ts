@@ -4,9 +4,18 @@
 import type { KubeSubject, Permission } from "../../core/kube/permission.ts";
 import { METRIC_PERMISSIONS } from "../../core/target/metrics.ts";
 import { type Message, say } from "../../text/say.ts";
+import { CONFIG_MAPS } from "./planes/clients.ts";
 
 const lists = (purpose: Message, ...all: readonly KubeSubject[]): readonly Permission[] =>
   all.map((on) => ({ verbs: ["list"], on, purpose }));
+
+/** By name in any namespace, because a Role can't be applied where its namespace is missing. */
+const readServers = (on: KubeSubject, name: string): Permission => ({
+  verbs: ["get"],
+  on,
+  name,
+  purpose: say`find what knows only one API server`,
+});
 
 export const CHECK_PERMISSIONS: readonly Permission[] = [
   ...lists(say`see nodes and what runs on them`, "nodes", "pods"),
@@ -37,5 +46,9 @@ export const CHECK_PERMISSIONS: readonly Permission[] = [
     purpose: say`find the current leader`,
   },
   { verbs: ["get"], on: "nodes/proxy", purpose: say`read kubelets' settings` },
+  ...[...new Set(CONFIG_MAPS.map(({ name }) => name))].map((name) =>
+    readServers("configmaps", name),
+  ),
+  readServers("endpointslices", "kubernetes"),
   ...Object.values(METRIC_PERMISSIONS).flat(),
 ];

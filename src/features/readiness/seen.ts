@@ -19,6 +19,8 @@ import type { NodeCertificate } from "../../core/target/target.ts";
 import type { MemberView, StrayMember } from "../../core/target/view.ts";
 import type { Text } from "../../text/say.ts";
 import type { Read } from "../predictions/read/missing.ts";
+import type { PlaneProcess, Routes } from "./planes/facts.ts";
+import type { PodServers } from "./planes/hosts.ts";
 import type { Component } from "./scrape-pair.ts";
 import type { StandbyFacts } from "./standby/facts.ts";
 
@@ -84,6 +86,7 @@ export interface PodSummary extends PlacedPod, Backend {
   readonly hasLocalVolume: boolean;
   /** Command and arguments of the first container. */
   readonly args: readonly string[];
+  readonly servers?: PodServers;
   /** Only for an etcd pod; null if its spec doesn't show the settings. */
   readonly durability?: Durability | null;
 }
@@ -175,6 +178,8 @@ export interface ClusterFacts extends StandbyFacts {
   /** gitVersion of the API server that answered. */
   readonly version: string;
   readonly planes: Planes;
+  readonly planeProcesses: readonly PlaneProcess[];
+  readonly routes: Routes;
   readonly etcd: Etcd;
   readonly etcdLinks: Links;
   readonly nodes: readonly Node[];

@@ -125,6 +125,8 @@ interface LayoutPaths {
   /** The file with the external API URL that the kubelet uses. */
   readonly kubeletServer: string;
   readonly kubeletKubeconfig: string;
+  /** The servers of the load balancer that a worker runs for its kubelet, if it has one. */
+  readonly agentBalancer?: string;
   readonly kubeletConfig: string;
   /** containerd's folder of running tasks. */
   readonly runtimeTasks: string;
@@ -152,6 +154,11 @@ interface LayoutShell {
    * arguments are pairs of a role and its pid.
    */
   readonly arguments: string;
+  /**
+   * Prints a server's stored settings in the same way, as the role "server". They hold secrets.
+   * Absent if no single program runs the control plane.
+   */
+  readonly serverSettings?: string;
   /**
    * Defines the functions that keepers name, `bring_back_pki TAG`, and `dm_bring_back TAG`, which
    * calls `bring_back_data` only while etcd is held down. They have `fd_service`,

@@ -120,7 +120,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
       "nodes/layouts",
       "clients/etcd",
     ],
-    packages: ["zod"],
+    packages: ["yaml", "zod"],
     node: true,
   },
   "targets/kind": {

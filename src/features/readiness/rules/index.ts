@@ -9,8 +9,10 @@ import { certificates } from "./certificates.ts";
 import { clientCertificates } from "./client-certificates.ts";
 import { clocks } from "./clocks.ts";
 import { containerRelist } from "./container-relist.ts";
+import { controlPlaneKeys } from "./control-plane/keys.ts";
 import { controlPlaneNodes } from "./control-plane/nodes.ts";
 import { controlPlaneRequests } from "./control-plane/requests.ts";
+import { controlPlaneSettings } from "./control-plane/settings.ts";
 import { controlPlaneZones } from "./control-plane/zones.ts";
 import { deprecatedApis } from "./deprecated-apis.ts";
 import { disruptionBudgets } from "./disruption-budgets.ts";
@@ -34,6 +36,7 @@ import { restoreDrill } from "./restore-drill.ts";
 import { sameNode } from "./same-node.ts";
 import { schedulingTime } from "./scheduling-time.ts";
 import { singleReplica } from "./single-replica.ts";
+import { singleServer } from "./single-server.ts";
 import { spareNode } from "./spare-node.ts";
 import { versionSkew } from "./version-skew.ts";
 import { webhooks } from "./webhooks.ts";
@@ -42,6 +45,8 @@ import { workQueues } from "./work-queues.ts";
 export const rules: readonly Rule[] = [
   controlPlaneNodes,
   controlPlaneZones,
+  controlPlaneSettings,
+  controlPlaneKeys,
   etcdMembers,
   etcdHealth,
   etcdLinks,
@@ -59,6 +64,7 @@ export const rules: readonly Rule[] = [
   clientCertificates,
   kubeletRotation,
   kubeletServer,
+  singleServer,
   controlPlaneRequests,
   clocks,
   versionSkew,

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import {
   ago,
   checkReady,
+  fakeSettings,
   findingIds,
   histogram,
   pod,
@@ -59,6 +60,28 @@ const FAULTS: readonly (readonly [
       blocked.push(["cp-2", "cp-3"]);
     },
     ["medium etcd-peer-links/cp-2/cp-3"],
+  ],
+  [
+    "an API server with another port range and issuer",
+    (cluster) => {
+      cluster.settings = fakeSettings({
+        "service-node-port-range": "80-90",
+        "service-account-issuer": "b",
+      });
+    },
+    [
+      "high control-plane-keys/apiserver/service-account-issuer",
+      "medium control-plane-settings/apiserver/service-node-port-range",
+    ],
+  ],
+  [
+    "a kube-proxy that knows one API server",
+    ({ api }) => {
+      api["/api/v1/namespaces/kube-system/configmaps/kube-proxy"] = {
+        data: { "kubeconfig.conf": "- cluster:\n    server: https://address-of-cp-1:6443\n" },
+      };
+    },
+    ["high single-server/kube-system/configmap/kube-proxy"],
   ],
   ["two etcd members", ({ members }) => void members.pop(), ["high etcd-members"]],
   [

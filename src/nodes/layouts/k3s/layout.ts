@@ -9,7 +9,13 @@ import { bringBackPki, certificateProcedures } from "./certificates.ts";
 import type { Flavour } from "./flavour.ts";
 import { etcdKeeper, serviceKeeper } from "./keeper.ts";
 import { resetProcedures } from "./reset.ts";
-import { listEdited, listProcesses, printEtcdArguments, undoTimerFunctions } from "./shell.ts";
+import {
+  listEdited,
+  listProcesses,
+  printEtcdArguments,
+  printServerSettings,
+  undoTimerFunctions,
+} from "./shell.ts";
 
 interface OwnParts {
   readonly kubectl: string;
@@ -65,6 +71,7 @@ export function rancherLayout(flavour: Flavour, { kubectl, shell, lacks }: OwnPa
       // The kubelet dials a load balancer on its own loopback, which falls back to the address that
       // the node joined at.
       kubeletServer: `${dataDir}/agent/etc/${program}-agent-load-balancer.json`,
+      agentBalancer: `${dataDir}/agent/etc/${program}-agent-load-balancer.json`,
       kubeletKubeconfig: `${dataDir}/agent/kubelet.kubeconfig`,
       kubeletConfig: `${dataDir}/agent/etc/kubelet.conf.d/00-${program}-defaults.conf`,
       runtimeTasks: "/run/k3s/containerd/io.containerd.runtime.v2.task/k8s.io",
@@ -73,6 +80,7 @@ export function rancherLayout(flavour: Flavour, { kubectl, shell, lacks }: OwnPa
       ...shell,
       processes: listProcesses(flavour),
       edited: listEdited(flavour),
+      serverSettings: printServerSettings(flavour),
       undoTimer: `${undoTimerFunctions(flavour)}\n${bringBackPki(flavour)}`,
     },
     certificates: certificateProcedures(flavour),

@@ -23,6 +23,15 @@ export function printEtcdArguments({ dataDir }: Flavour): string {
   return readScript(import.meta.url, "print-etcd-arguments.sh", { DATA_DIR: dataDir });
 }
 
+export function printServerSettings({ dataDir, program, serverUnit }: Flavour): string {
+  return readScript(import.meta.url, "print-server-settings.sh", {
+    DATA_DIR: dataDir,
+    PROGRAM: program,
+    PREFIX: program.toUpperCase(),
+    SERVER_UNIT: serverUnit,
+  });
+}
+
 /**
  * `stop_service HOW` and `release_service` act on the server's unit, or the agent's where there is
  * no server. Only the main process gets a signal: the shims of all containers are in the same

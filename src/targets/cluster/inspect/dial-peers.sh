@@ -1,9 +1,7 @@
 # Dials each pair of arguments HOST PORT at once, for at most $1 seconds. Prints `POSITION STATUS`.
+# Needs the function reach.
 # shellcheck shell=sh
 
-reach() (
-  __REACH__
-)
 seconds=$1
 shift
 position=0

@@ -22,7 +22,11 @@ function read(files: Readonly<Record<string, string>>) {
   };
   const machine = { access: { script } } as unknown as NodeMachine;
   const resolve = async () => ["10.0.0.9"];
-  return readKubeletServer(machine, join(root, "usual"), resolve, new AbortController().signal);
+  const paths = {
+    kubeletKubeconfig: join(root, "usual"),
+    ...("balancer" in files && { agentBalancer: join(root, "balancer") }),
+  };
+  return readKubeletServer(machine, paths, resolve, new AbortController().signal);
 }
 
 test.each([
@@ -43,4 +47,16 @@ test("the running kubelet's own kubeconfig wins", async () => {
     "proc/1/root/own": "server: https://10.0.0.2:8443",
   });
   expect(server).toEqual({ host: "10.0.0.2", port: 8443, addresses: ["10.0.0.2"] });
+});
+
+test.each([
+  [["10.0.0.1:6443"], ["10.0.0.1"]],
+  [
+    ["10.0.0.1:6443", "10.0.0.2:6443"],
+    ["10.0.0.1", "10.0.0.2"],
+  ],
+])("a k3s agent dials the servers that its balancer knows: %j", async (known, addresses) => {
+  const balancer = JSON.stringify({ ServerURL: "https://10.0.0.1:6443", ServerAddresses: known });
+  const usual = "server: https://127.0.0.1:6444";
+  expect(await read({ usual, balancer })).toMatchObject({ addresses });
 });

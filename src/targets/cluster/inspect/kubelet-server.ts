@@ -1,9 +1,11 @@
 // Reads where a node's kubelet sends its requests.
+
 import { isIP } from "node:net";
 import type { KubeletServer } from "../../../core/target/kubelet-server.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { readScript } from "../../../system/read-script.ts";
-import { urlHost, urlPort } from "../../../util/net/address.ts";
+import { isLocalHost, urlHost, urlPort } from "../../../util/net/address.ts";
 
 const READ_MS = 15_000;
 const HTTPS_PORT = 443;
@@ -11,20 +13,38 @@ const PRINT_SERVERS = readScript(import.meta.url, "kubelet-server.sh");
 
 /** Null unless the kubeconfig names exactly one server, which the node can resolve. */
 export async function readKubeletServer(
-  { access }: NodeMachine,
-  usualKubeconfig: string,
+  { access, controlPlane }: NodeMachine,
+  paths: Pick<Layout["paths"], "kubeletKubeconfig" | "agentBalancer">,
   resolve: (host: string) => Promise<readonly string[]>,
   signal: AbortSignal,
 ): Promise<KubeletServer | null> {
   const { stdout } = await access.script(
     PRINT_SERVERS,
-    [usualKubeconfig],
+    [paths.kubeletKubeconfig],
     { timeoutMs: READ_MS },
     signal,
   );
   const [url = "", ...others] = new Set(stdout.match(/\S+/g));
   const host = urlHost(url);
   if (host === "" || others.length > 0) return null;
-  const addresses = isIP(host) === 0 ? await resolve(host) : [host];
-  return addresses.length === 0 ? null : { host, port: urlPort(url) ?? HTTPS_PORT, addresses };
+  const balancer = isLocalHost(host) && !controlPlane ? paths.agentBalancer : undefined;
+  const hosts = balancer === undefined ? [host] : await readBalancer(access, balancer, signal);
+  const resolved = await Promise.all(
+    hosts.map(async (each) => (isIP(each) === 0 ? await resolve(each) : [each])),
+  );
+  if (hosts.length === 0 || resolved.some(({ length }) => length === 0)) return null;
+  return { host: hosts.join(", "), port: urlPort(url) ?? HTTPS_PORT, addresses: resolved.flat() };
+}
+
+/** The servers that an agent's own load balancer knows: the one it joined, and those it learnt. */
+async function readBalancer(
+  access: NodeMachine["access"],
+  file: string,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const { stdout } = await access.script('cat "$1"', [file], { timeoutMs: READ_MS }, signal);
+  const hosts = [...stdout.matchAll(/"(?:https:\/\/([^"]+)|([^"/\s]+:\d+))"/g)].map(
+    ([, joined, learnt]) => urlHost(`https://${joined ?? learnt}`),
+  );
+  return [...new Set(hosts)];
 }

@@ -2,6 +2,7 @@
 
 import { createError } from "../../../core/errors.ts";
 import { HIDDEN_CONTROL_PLANE, isNodePod } from "../../../core/kube/node-pods.ts";
+import { retryRead } from "../../../core/patient-read.ts";
 import type { MachineReader, NodeContainer } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { readScript } from "../../../system/read-script.ts";
@@ -13,6 +14,8 @@ import { readCertificates } from "./certificates.ts";
 import { CONTAINERS_SCRIPT, parseContainers, readWithCrictl } from "./containers.ts";
 import { readKubeletServer } from "./kubelet-server.ts";
 import { podsReachedFrom } from "./pod-reach.ts";
+import { nodeSetup, scanNode } from "./scan.ts";
+import { readSettings } from "./settings.ts";
 import { trafficReader } from "./traffic.ts";
 
 const CONTAINERS_MS = 10_000;
@@ -76,10 +79,16 @@ export function clusterMachineReader({
       kubeletServer: async (node, signal) =>
         await readKubeletServer(
           machineOf(node),
-          layout.paths.kubeletKubeconfig,
+          layout.paths,
           (host) => traffic.resolve(node, host, signal),
           signal,
         ),
+      settings: async (name, wanted, salt, signal) => {
+        const machine = machineOf(name);
+        const setup = nodeSetup(machine, layout, members);
+        const { processes } = await retryRead(() => scanNode(machine, setup, signal), signal);
+        return await readSettings(machine, layout, { wanted, salt, processes }, signal);
+      },
     }),
     containers: async (node, signal) =>
       (await containers(node, signal)).filter(({ pod }) => !isNodePod(pod)),

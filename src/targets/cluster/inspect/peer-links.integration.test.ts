@@ -42,13 +42,15 @@ test("a member's machine dials each peer, and its metrics name the active ones",
 });
 
 test("a machine that reaches only its own member is cut off", async () => {
-  expect(await read(["open", "closed", "closed"])).toMatchObject(
-    Array(2).fill({ connects: false, isActive: null }),
-  );
+  expect(await read(["open", "closed", "closed"])).toMatchObject([
+    { connects: false, isActive: null },
+    { connects: false },
+  ]);
 });
 
 test("a machine that can't reach its own member either proves nothing", async () => {
-  expect(await read(["closed", "closed", "closed"])).toMatchObject(
-    Array(2).fill({ connects: null }),
-  );
+  expect(await read(["closed", "closed", "closed"])).toMatchObject([
+    { connects: null },
+    { connects: null },
+  ]);
 });

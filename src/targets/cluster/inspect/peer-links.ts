@@ -12,7 +12,7 @@ import { urlHost, urlPort } from "../../../util/net/address.ts";
 import type { LocatedMember } from "../context.ts";
 import { REACH, REACH_MARGIN_MS } from "./machine-reader.ts";
 
-const DIAL_PEERS = readScript(import.meta.url, "dial-peers.sh", { REACH });
+const DIAL_PEERS = `reach() (${REACH})${readScript(import.meta.url, "dial-peers.sh")}`;
 const ACTIVE_PEERS = "etcd_network_active_peers";
 
 /** By the other member's name. A member that is missing is unknown. */
@@ -85,10 +85,12 @@ async function readActive(
   const series = samples.get(ACTIVE_PEERS) ?? [];
   if (series.length === 0) return new Map();
   // A peer that was never reached has no series.
-  const active = series.filter(({ value }) => value > 0).map(({ labels }) => labels.get("Remote"));
+  const active = new Set(
+    series.filter(({ value }) => value > 0).map(({ labels }) => labels.get("Remote")),
+  );
   return new Map(
     peers.flatMap(({ name, id }) =>
-      id === null ? [] : [[name, active.includes(id.replace(/^0+/, ""))] as const],
+      id === null ? [] : [[name, active.has(id.replace(/^0+/, ""))] as const],
     ),
   );
 }
