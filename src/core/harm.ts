@@ -1,4 +1,5 @@
 // Harm that a run saw, and how it was accounted for.
+import type { ClientPath } from "./records/client-paths.ts";
 
 /**
  * The store of the sentinel's writes. Every other store goes by the id of its data ledger probe.
@@ -28,6 +29,8 @@ export interface Harm<Words = string> {
     | "unfinished-check";
   /** A probe, a store, the nodes' leases, or the clients' paths. */
   readonly subject: string;
+  /** Set for "broken-path". */
+  readonly path?: ClientPath;
   /** Id of the fault's step. Data is checked over the whole run, and has none. */
   readonly step?: string;
   /** All interruptions together, or the stretch of lost writes. */

@@ -72,7 +72,7 @@ function isInterruption({ kind }: Settled): boolean {
 }
 
 function describeHarm(
-  { kind, durationMs, count, summary, lasts, untilUndo }: Settled,
+  { kind, path, durationMs, count, summary, lasts, untilUndo }: Settled,
   names: Text,
 ): Partial<Draft> & Pick<Draft, "subject"> {
   const lasted = formatDuration(durationMs);
@@ -86,7 +86,7 @@ function describeHarm(
     case "lost-heartbeat":
       return { subject: of(say`No heartbeat`), figure: time, ...splitAdvice(summary) };
     case "broken-path":
-      return { subject: say`The cluster's own clients`, figure: time, ...splitAdvice(summary) };
+      return { subject: namePathHarm(path), figure: time, ...splitAdvice(summary) };
     case "lost-data":
       return {
         subject: of(say`Test writes lost`),
@@ -97,6 +97,11 @@ function describeHarm(
     case "unfinished-check":
       return { subject: of(say`Data`), figure: say`not measured` };
   }
+}
+
+function namePathHarm(path: Settled["path"]): Text {
+  if (path === "token") return say`Rejected pod tokens`;
+  return path === "dns" ? say`Unresolved DNS names` : say`Frozen Service routes`;
 }
 
 /** The limits are examples. One taken from the measurement would only make this run pass. */

@@ -31,6 +31,7 @@ export function listBrokenPaths(
       (each): Harm<Text> => ({
         kind: "broken-path",
         subject: CLIENT_PATHS,
+        path: each.path,
         step,
         durationMs: each.brokenMs,
         count: each.names.length,
