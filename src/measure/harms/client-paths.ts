@@ -98,11 +98,13 @@ export function describeUndecided({
 export function pathCaveats({ paths, skippedPaths }: Collected): readonly Text[] {
   const unanswered = paths
     .filter(({ unknown }) => unknown.length > 0)
-    .map(({ phase, unknown }) =>
-      phase === "after"
-        ? say`${nameAllPaths(unknown)} after the drill, because no answer came`
-        : say`${nameAllPaths(unknown)} during the fault, because no answer came`,
-    );
+    .map(({ phase, unknown, working, broken, undecided }) => {
+      const isAll = [...working, ...broken, ...undecided].length === 0;
+      const what = isAll ? say`pods' tokens, Service routes and DNS` : nameAllPaths(unknown);
+      return phase === "after"
+        ? say`${what} after the drill, because no answer came`
+        : say`${what} during the fault, because no answer came`;
+    });
   return [
     ...paths.flatMap((check) => describeUndecided(check)?.what ?? []),
     ...[...skippedPaths, ...unanswered].map((what) => sentence(say`not checked: ${what}`)),
