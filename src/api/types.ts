@@ -149,6 +149,8 @@ export interface Finding {
   readonly limit: string | null;
   /** Null if it has no part in the outcome. */
   readonly verdict: "met" | "missed" | "inconclusive" | null;
+  /** The deepest cause that the run saw behind it, such as "quorum" or "dns". */
+  readonly causedBy?: string;
   readonly cause: string | null;
   /** `line` is YAML to put into the playbook before the commands are run. */
   readonly next: {

@@ -97,6 +97,20 @@ test.each([
   expect(summary.includes("at least 5 min 30 s before it replaces")).toBe(!isAdvised);
 });
 
+test("a workload that the plan predicts to stay down gets no longer fault either", async () => {
+  const { events } = await drill("ours", loneDns(120));
+  const coredns = { workload: "kube-system/deployment/coredns", answer: "down", isCertain: true };
+  const loss = { nodes: ["w-1"], workloads: [{ ...coredns, dueMs: [0, 0] }] };
+  const data = { stepName: "Unplug it", loss, ready: null };
+  // It replaces an event, because the seal counts them.
+  const predicted = events.map((event) =>
+    event.type === "deadman.armed" ? { ...event, type: "prediction.made", data } : event,
+  );
+  expect(readLead(predicted as RunEvent[]).what).toContain(
+    "predicts that kube-system/coredns stays down",
+  );
+});
+
 test("a silent kubelet comes before the replicas that went missing with it", async () => {
   const text = ownPlaybook({
     objectives: [{ rto: "10s", probes: ["workloads"] }, { rto: "5m" }],

@@ -30,7 +30,7 @@ function withItsOwnSnapshots(machines: Machines): void {
     ["apiserver-kill", "server: one", "no part of it can fail alone"],
     ["etcd-member-replace", "member: follower", "k3s manages etcd's members itself"],
     ["etcd-nospace", "quota: 24MiB", "k3s overwrites etcd's settings"],
-    ["kubelet-stop", "node: one-control-plane", 'run the "server-lost" drill'],
+    ["kubelet-stop", "node: one-control-plane", "run the playbook kubernetes/server-crash"],
   ])("%s is refused, with the reason", async (drill, params, reason) => {
     const file = lab.cli.file(
       "refused.yaml",

@@ -11,7 +11,7 @@ import {
   membersOn,
 } from "../../core/target/view.ts";
 import { abbreviateList } from "../../text/lists.ts";
-import { say } from "../../text/say.ts";
+import { type Message, say } from "../../text/say.ts";
 import { isLocalHost, urlHost, urlPort } from "../../util/net/address.ts";
 import { componentsWithRole } from "../shared/component-view.ts";
 import type { CutDirection } from "../shared/links.ts";
@@ -74,12 +74,16 @@ export function pickSides(
   throw createError(
     "NOTHING_PICKED",
     say`"${from}" matches no machine other than ${isolated.join(", ")}`,
-    controlPlanes.length > 0
-      ? say`use "control-planes", "one-control-plane", "all", or the name of another running node`
-      : others.length > 0 || view.hiddenApi !== undefined
-        ? say`set "from" to "all"`
-        : say`isolate fewer machines, so that another one is left`,
+    adviseOnPeers(others, view),
   );
+}
+
+function adviseOnPeers(others: readonly MachineView[], { hiddenApi }: ClusterView): Message {
+  if (others.some(({ controlPlane }) => controlPlane))
+    return say`use "control-planes", "one-control-plane", "all", or the name of another running node`;
+  return others.length > 0 || hiddenApi !== undefined
+    ? say`set "from" to "all"`
+    : say`isolate fewer machines, so that another one is left`;
 }
 
 function isWorker({ controlPlane, isNode }: MachineView): boolean {

@@ -1,6 +1,5 @@
 // Finds the pods of a drain that write to their node's disk. kubectl drain warns only of emptyDir.
 
-import { posix } from "node:path";
 import type { PersistentVolume } from "../../core/data/persistent-volume.ts";
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
@@ -80,13 +79,14 @@ function hasFinished({ status }: Pod): boolean {
 }
 
 function listWrittenVolumes({ spec }: Pod): readonly Volume[] {
-  const written = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
-    .flatMap(({ volumeMounts = [], volumeDevices = [] }) => [
+  const mounts = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].flatMap(
+    ({ volumeMounts = [], volumeDevices = [] }) => [
       ...volumeMounts.filter(({ readOnly }) => readOnly !== true),
       ...volumeDevices,
-    ])
-    .map(({ name }) => name);
-  return (spec?.volumes ?? []).filter(({ name }) => written.includes(name));
+    ],
+  );
+  const written = new Set(mounts.map(({ name }) => name));
+  return (spec?.volumes ?? []).filter(({ name }) => written.has(name));
 }
 
 function listWrittenClaims(pod: Pod): readonly string[] {
@@ -98,8 +98,7 @@ function listWrittenClaims(pod: Pod): readonly string[] {
 function holdsData({ path, type }: NonNullable<Volume["hostPath"]>): boolean {
   if (type === "BlockDevice") return true;
   if (type === "Socket" || type === "CharDevice" || /\.sock(et)?$/.test(path)) return false;
-  const folder = posix.normalize(`${path}/`);
-  return !NOT_DATA.some((each) => folder.startsWith(`${each}/`));
+  return !NOT_DATA.some((each) => `${path}/`.startsWith(`${each}/`));
 }
 
 /** CSI drivers for local disks each have their own label, but its value is the node's name. */

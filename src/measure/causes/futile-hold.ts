@@ -57,11 +57,13 @@ function listMissing(
   evidence: Evidence,
 ): readonly Eviction[] {
   const undoAtMs = window.interventions.find(({ by }) => by === "undo")?.atMs ?? Infinity;
-  const failing = pickTimelines(evidence, probes)
-    .timelines.filter((timeline) => wasFailingAt(timeline, window.faultAtMs, undoAtMs))
-    .map(({ series }) => series.probe);
-  const rows = collected.rows.filter(({ probe }) => failing.includes(probe));
-  const needsDns = listDnsSufferers(window, evidence).some(({ probe }) => failing.includes(probe));
+  const failing = new Set(
+    pickTimelines(evidence, probes)
+      .timelines.filter((timeline) => wasFailingAt(timeline, window.faultAtMs, undoAtMs))
+      .map(({ series }) => series.probe),
+  );
+  const rows = collected.rows.filter(({ probe }) => failing.has(probe));
+  const needsDns = listDnsSufferers(window, evidence).some(({ probe }) => failing.has(probe));
   const dns = findReach(collected, window)?.lost.filter(({ isDns }) => needsDns && isDns) ?? [];
   const evictions = collected.steps.find(({ id }) => id === window.stepId)?.intent?.evictions ?? [];
   return [

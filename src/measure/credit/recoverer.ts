@@ -75,11 +75,8 @@ export function nameRecoverer(
   if (verdict === "missed") return { ...undone, because: fact };
   const calmMs = heldMs - recovery.measured.valueMs;
   const unsure = say`${probes} had been healthy for only ${formatDuration(calmMs)} when Firedrill undid the fault. That is too short to count as a recovery.`;
-  const futile = calmMs <= 0 ? predictMiss(window, collected, evidence) : undefined;
-  const [cure, remedy] =
-    futile === undefined
-      ? adviseOnHold(window, collected, evidence, promise.limitMs)
-      : ([futile, { change: "nothing" }] as const);
+  const longer = adviseOnHold(window, collected, evidence, promise.limitMs);
+  const [cure, remedy] = calmMs > 0 ? longer : unlessFutile(longer, window, collected, evidence);
   return {
     ...undone,
     verdict: "inconclusive",
@@ -91,6 +88,16 @@ export function nameRecoverer(
 /** Whether people's answers deny the repair to the runbook that began at this time. */
 function isDenied({ repairs }: Collected, atMs: number): boolean {
   return repairs.some((each) => each.repairFromMs === atMs && each.isDenied);
+}
+
+function unlessFutile(
+  longer: readonly [Text, Remedy],
+  window: FaultWindow,
+  collected: Collected,
+  evidence: Evidence,
+): readonly [Text, Remedy] {
+  const miss = predictMiss(window, collected, evidence);
+  return miss === undefined ? longer : [miss, { change: "nothing" }];
 }
 
 /** The journal has no field that says why a wait for recovery ended. */
