@@ -124,3 +124,9 @@ test("a drill that could silence a node may list the nodes' leases", async () =>
     /kube-node-lease.*heartbeats\n.{0,60}resources: \["leases"\], verbs: \["list"\]/s,
   );
 });
+
+test("roles may write Services only if the playbook checks the clients' paths", async () => {
+  const rule = 'resources: ["services"], verbs: ["create", "patch"]';
+  expect((await run("etcd/leader-stop")).out).toContain(rule);
+  expect((await run("etcd/leader-stop", "--set", "clientPaths=false")).out).not.toContain(rule);
+});
