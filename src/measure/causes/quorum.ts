@@ -81,21 +81,27 @@ function findLoss(
   const ofEtcd = all.filter(({ series }) => isEtcdProbe(series.type));
   const clients = ofEtcd.length > 0 ? ofEtcd : all.filter(({ series }) => isApiProbe(series.type));
   const leaderless = listLeaderless(collected);
-  return clients
+  const losses = clients
     .flatMap(({ outages }) => outages)
     .flatMap((gap) => {
       const fromMs = Math.max(gap.fromMs, faultAtMs);
       const toMs = Math.min(gap.fromMs + gap.durationMs, untilMs);
       const overdueMs = fromMs + ELECTION_TIMEOUTS * timeoutMs;
       const seen = leaderless.filter((each) => each.toMs > overdueMs && each.fromMs < toMs);
-      const [first, last] = [seen[0], seen.at(-1)];
-      if (first === undefined || last === undefined || overdueMs >= toMs) return [];
+      // A member may miss one poll, so the longest sighting says which ones were up.
+      const [usual] = longestFirst(seen);
+      const last = seen.at(-1);
+      if (usual === undefined || last === undefined || overdueMs >= toMs) return [];
       const isOpen = gap.toMs === null && last.toMs >= toMs;
       // The API may be down for longer than etcd.
       const endMs = ofEtcd.length > 0 ? toMs : Math.min(toMs, last.toMs);
-      return [{ fromMs, toMs: endMs, members: first.members, isOpen }];
-    })
-    .toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))[0];
+      return [{ fromMs, toMs: endMs, members: usual.members, isOpen }];
+    });
+  return longestFirst(losses)[0];
+}
+
+function longestFirst<T extends Span>(spans: readonly T[]): readonly T[] {
+  return spans.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
 }
 
 function listLeaderless({ sightings, endMs }: Collected): readonly Leaderless[] {
