@@ -1,6 +1,6 @@
 // What must be true after a crash. Each check yields the rules that were broken.
 
-import { isStop } from "../../src/operations/needless-stops.ts";
+import { isStop } from "../../src/core/target/needless-stops.ts";
 import { listActive } from "../../src/runner/state.ts";
 import { assessDeadRun } from "../../src/runner/undo/dead-run.ts";
 import { sleep } from "../../src/util/clock.ts";

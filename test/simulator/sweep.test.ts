@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { createError } from "../../src/core/errors.ts";
 import type { Node } from "../../src/core/kube/objects.ts";
 import type { Op } from "../../src/core/operations/index.ts";
+import type { PutBack } from "../../src/core/target/restarts.ts";
 import type { Residue, Target, UndoTimerState } from "../../src/core/target/target.ts";
 import { findKubeResidue } from "../../src/operations/kube/residue/residue.ts";
 import { type ActiveRun, openActive } from "../../src/runner/state.ts";
@@ -198,6 +199,33 @@ test.each<[UndoTimerState["state"], Op, string[]]>([
   expect(log).toEqual([...expected, "disarm new", "disarm old"]);
 });
 
+test.each<[PutBack, string[]]>([
+  [{ status: "back", sinceMs: 0 }, ["arm 2", "member.start", "wait.answers"]],
+  [
+    { status: "pending" },
+    ["arm 4", "member.stop", "data.bringBack", "member.start", "arm 2", "wait.answers"],
+  ],
+])("a timer's stops run only where the data is %j", async (putBack, expected) => {
+  const log: string[] = [];
+  const ops: Op[] = [
+    { op: "member.stop", member: "m1", how: "kill" },
+    REWIND,
+    START,
+    { op: "wait.answers", members: ["m1"], withLeader: true },
+  ];
+  await sweep({
+    ...memoryTarget(),
+    restarts: {
+      read: async () => ({ putBacks: [putBack], processes: [] }),
+      removeReceipts: async () => void log.push("receipts"),
+    },
+    undoTimers: async () => [{ id: "t", afterMs: 1, ops, state: "armed", detail: "" }],
+    armUndoTimer: async (timer) => void log.push(`arm ${timer.ops.length}`),
+    perform: async (each) => log.push(each.op),
+  });
+  expect(log).toEqual([...expected, "receipts"]);
+});
+
 const LEFTOVER: Residue = { kind: "rule", what: "a rule", fix: [START] };
 
 test.each<[string, Partial<Residue>, number, string[]]>([
@@ -228,7 +256,7 @@ test("a fix that reports an error but works leaves nothing, and claims nothing",
 test("a site is not swept while a run is switching it", async () => {
   const target = memoryTarget();
   const open = (run: string, more = {}) =>
-    openActive(home, { run, journal: "", ...more } as ActiveRun);
+    openActive(home, { run, journal: "", target: { fingerprint: "f" }, ...more } as ActiveRun);
   open("plain");
   open("elsewhere", { sites: { fingerprints: ["other"] } });
   await sweep(target);

@@ -44,7 +44,7 @@ export function capturePrior(view: ClusterView, members: readonly string[]): Pri
  * discarded with their data, and data that was never set aside is in etcd's synced log. The control
  * plane always restarts, because its caches would not notice the revision going backwards.
  * `withData` restores whatever belongs with the old data. On a cluster that is already repaired,
- * the stops are left out (operations/needless-stops.ts).
+ * the stops are left out (core/target/needless-stops.ts).
  */
 export function restorePrior(
   prior: PriorState,

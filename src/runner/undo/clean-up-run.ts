@@ -27,7 +27,8 @@ export async function disarmCompletedEarly(
   { run, events, options }: Recovery,
   context: ActContext,
 ): Promise<void> {
-  if (!uncleanedIntents(events).some(({ step }) => isLeftArmed(events, step))) return;
+  const isArmed = uncleanedIntents(events).some(({ step }) => isLeftArmed(events, step));
+  if (!isArmed || openIntents(events).length === 0) return;
   using budget = deadline(say`cleaning up`, ARM_MS);
   await reportRevertedSteps(context, run.run, events, options, budget.signal);
   await disarmEnded(context, run.run, events, budget.signal);

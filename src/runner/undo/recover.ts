@@ -141,8 +141,7 @@ export async function recoverRun(
   });
   for (const each of featureRecoveryHooks) await each.beforeUndo?.(recovery);
   await unblockUndos({ journal, target }, openIntents(read.events));
-  if (openIntents(read.events).length > 0)
-    await disarmCompletedEarly(recovery, { journal, target });
+  await disarmCompletedEarly(recovery, { journal, target });
   await undoOpenFaults(recovery, undo, () =>
     repeatPostponedProofs({ journal, target, effects }, run.run),
   );

@@ -8,7 +8,7 @@ import {
   isPutBack,
   isStop,
   withoutStops,
-} from "../../operations/needless-stops.ts";
+} from "../../core/target/needless-stops.ts";
 import { say } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";

@@ -1,11 +1,12 @@
 // Repairs what a scan finds on a target, without needing a journal.
 
 import { createError, errorDetails, errorText } from "../../core/errors.ts";
-import { type Op, rewindsEtcd } from "../../core/operations/index.ts";
+import { type Op, opFacts, rewindsEtcd } from "../../core/operations/index.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import type { Registry } from "../../core/playbook.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import type { Webhook } from "../../core/records/notice.ts";
+import { areStopsNeedless, withoutStops } from "../../core/target/needless-stops.ts";
 import {
   harmfulResidue,
   owesRepair,
@@ -13,7 +14,6 @@ import {
   type Target,
   type UndoTimerState,
 } from "../../core/target/target.ts";
-import { areStopsNeedless, withoutStops } from "../../operations/needless-stops.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
@@ -24,6 +24,7 @@ import { takeOver } from "../claim.ts";
 import { silentApiServers, waitForApiReady } from "../measuring/api-servers.ts";
 import { findResidue } from "../recheck.ts";
 import { type Lock, listActive, lockCluster, thisProcess } from "../state.ts";
+import { dropStopsFromTimer } from "./restarts.ts";
 
 const SCAN_BUDGET_MS = 60_000;
 /**
@@ -86,8 +87,7 @@ export async function sweepTarget(
   const traces: UndoTimerState[] = [];
   for (const undoTimer of (await target.undoTimers(budget.signal)).toReversed()) {
     if (undoTimer.state === "armed" || undoTimer.state === "failed") {
-      const ops = await takeOverTimer(undoTimer, target, budget.signal);
-      const isDone = await repairs.perform(say`recorded undo of ${undoTimer.id}`, ops);
+      const isDone = await takeOverTimer(undoTimer, target, repairs, budget.signal);
       if (!isDone && (await isStillTrace(undoTimer, target, budget.signal))) {
         traces.push(undoTimer);
         continue;
@@ -115,12 +115,7 @@ export async function sweepTarget(
   for (const { message, what } of found.filter(({ harmless }) => harmless === true))
     options.onProgress(message ?? what);
   const left = harmfulResidue(found).map(({ message, what }) => message ?? what);
-  // A run that is still open needs its receipts, or its `recover` would restart everything.
-  const isOpen = listActive(options.home).some(
-    (each) => each.run !== run && each.target.fingerprint === target.fingerprint,
-  );
-  if (left.length === 0 && !isOpen)
-    await bestEffort(target.restarts?.removeReceipts(null, budget.signal));
+  if (left.length === 0) await removeAllReceipts(target, run, options, budget.signal);
   return {
     run,
     target: `${target.type}:${target.name}`,
@@ -130,17 +125,34 @@ export async function sweepTarget(
   };
 }
 
-/** Returns the operations of a timer that are still due, for the sweep to perform. */
+/** Performs the operations of a timer that are still due. Returns whether all succeeded. */
 async function takeOverTimer(
   { id, state, ops: undo }: UndoTimerState,
   target: Target,
+  repairs: Repair,
   signal: AbortSignal,
-): Promise<readonly Op[]> {
-  const ops = (await areStopsNeedless(target, undo, {}, signal)) ? withoutStops(undo) : undo;
+): Promise<boolean> {
+  const due = (await areStopsNeedless(target, undo, {}, signal)) ? withoutStops(undo) : undo;
   // Postponed, or the nodes could move etcd's data while this process does.
-  if (state === "armed" && rewindsEtcd(undo))
-    await bestEffort(target.armUndoTimer({ id, ops, afterMs: SWEEP_BUDGET_MS }, signal));
-  return ops;
+  const postpone = async (ops: readonly Op[]): Promise<void> => {
+    if (state === "armed" && rewindsEtcd(undo))
+      await bestEffort(target.armUndoTimer({ id, ops, afterMs: SWEEP_BUDGET_MS }, signal));
+  };
+  await postpone(due);
+  return await repairs.perform(say`recorded undo of ${id}`, due, dropStopsFromTimer(due, postpone));
+}
+
+/** A run that is still open keeps its receipts, or its `recover` would restart everything. */
+async function removeAllReceipts(
+  target: Target,
+  run: string | null,
+  { home }: RecoverOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const hasOpenRun = listActive(home).some(
+    (each) => each.run !== run && each.target.fingerprint === target.fingerprint,
+  );
+  if (!hasOpenRun) await bestEffort(target.restarts?.removeReceipts(null, signal));
 }
 
 /** Without its timer, what a drill stopped would pass for something that the team stopped. */
@@ -186,8 +198,15 @@ function lockForSweep(target: Target, run: string | null, { home }: RecoverOptio
 }
 
 interface Repair {
-  /** Returns whether all operations of a repair succeeded. A failure doesn't stop the others. */
-  readonly perform: (what: Text, ops: readonly Op[]) => Promise<boolean>;
+  /**
+   * Returns whether all operations of a repair succeeded. A failure doesn't stop the others. Until
+   * one fails, `onWait` is called before each wait, with the number of operations done.
+   */
+  readonly perform: (
+    what: Text,
+    ops: readonly Op[],
+    onWait?: (done: number) => Promise<void>,
+  ) => Promise<boolean>;
   readonly apiServers: () => Promise<void>;
   readonly untilApiReady: () => Promise<void>;
   readonly restored: readonly Text[];
@@ -202,10 +221,11 @@ function startRepairs(
   const waiting = withWaitLimit(options, withinMs);
   const restored: Text[] = [];
   const problems: Text[] = [];
-  const perform = async (what: Text, ops: readonly Op[]): Promise<boolean> => {
+  const perform: Repair["perform"] = async (what, ops, onWait) => {
     options.onProgress(say`${what}: ${ops.map(target.describe).join("; ")}`);
     let ok = true;
-    for (const op of ops) {
+    for (const [done, op] of ops.entries()) {
+      if (ok && opFacts(op).role === "wait") await onWait?.(done);
       using _waiting = announceWait(waiting, () => target.describe(op));
       try {
         const seen = await target.perform(op, signal);

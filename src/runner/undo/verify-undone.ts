@@ -13,7 +13,7 @@ import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline, sleep } from "../../util/clock.ts";
-import { type ActContext } from "../acts.ts";
+import type { ActContext } from "../acts.ts";
 import { announceWait } from "../announce-wait.ts";
 
 /** Time that verification may wait for slow changes, such as a member joining or an election. */

@@ -53,7 +53,7 @@ export function clusterRestarts(context: Context): RestartReader {
       const nodes = new Set([...putBacks, ...stops].map((op) => locate(op, context).machine));
       const readNode = async (machine: NodeMachine) => {
         const isHere = (op: Op): boolean => locate(op, context).machine === machine;
-        const roles = stops.filter(isHere).map((op) => locate(op, context).role);
+        const roles = new Set(stops.filter(isHere).map((op) => locate(op, context).role));
         const [{ processes }, receipts] = await Promise.all([
           context.scan(machine, signal),
           run(machine, READ_RECEIPTS, tag, signal).then((text) =>
@@ -63,7 +63,7 @@ export function clusterRestarts(context: Context): RestartReader {
         return {
           putBacks: putBacks.filter(isHere).map((op) => receipts["member" in op ? "data" : "keys"]),
           processes: processes
-            .filter(({ role }) => roles.includes(role))
+            .filter(({ role }) => roles.has(role))
             .map(({ startTime }) => ({
               node: machine.name,
               startedAtMs: receipts.bootedAtMs + Number(startTime) * MS_PER_TICK,

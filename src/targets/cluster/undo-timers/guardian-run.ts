@@ -3,8 +3,8 @@
 import { errorLine } from "../../../core/errors.ts";
 import { type Op, opSubject, rewindsEtcd } from "../../../core/operations/index.ts";
 import { pollReads } from "../../../core/patient-read.ts";
+import { areStopsNeedless, withoutStops } from "../../../core/target/needless-stops.ts";
 import type { Target } from "../../../core/target/target.ts";
-import { areStopsNeedless, withoutStops } from "../../../operations/needless-stops.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";

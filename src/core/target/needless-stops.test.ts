@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { memoryTarget } from "../../test/support/memory-target.ts";
-import type { Op } from "../core/operations/index.ts";
-import type { PutBack } from "../core/target/restarts.ts";
+import { memoryTarget } from "../../../test/support/memory-target.ts";
+import type { Op } from "../operations/index.ts";
 import {
   areStopsNeedless,
   identifyStopped,
   type OtherEvidence,
   withoutStops,
 } from "./needless-stops.ts";
+import type { PutBack } from "./restarts.ts";
 
 const { signal } = new AbortController();
 const MEMBERS = ["m1", "m2"];

@@ -1,13 +1,13 @@
 // Decides whether an undo still has to stop anything. Repeating its stops on a repaired cluster
 // would cause a new outage. The decision covers all of an undo's stops, or none.
 
-import { findComponent } from "../core/kube/client.ts";
-import { type Op, opFacts, opSubject } from "../core/operations/index.ts";
-import { retryRead } from "../core/patient-read.ts";
-import type { FixedFacts, PutBack, RestartStatus } from "../core/target/restarts.ts";
-import type { Target } from "../core/target/target.ts";
-import { type ClusterView, findMember, processIdentity } from "../core/target/view.ts";
-import { orUnknown } from "../util/attempt.ts";
+import { orUnknown } from "../../util/attempt.ts";
+import { findComponent } from "../kube/client.ts";
+import { type Op, opFacts, opSubject } from "../operations/index.ts";
+import { retryRead } from "../patient-read.ts";
+import type { FixedFacts, PutBack, RestartStatus } from "./restarts.ts";
+import type { Target } from "./target.ts";
+import { type ClusterView, findMember, processIdentity } from "./view.ts";
 
 export function isStop(op: Op): boolean {
   return opFacts(op).stopsProcess === true;
