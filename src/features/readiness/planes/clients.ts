@@ -13,11 +13,13 @@ import { PROGRAMS } from "./processes.ts";
 
 /** The first that is set decides. */
 const SERVER_FLAGS = ["master", "config.kubeconfig", "kubeconfig"] as const;
+/** A kubeconfig that was replaced on the machine, which the process reads at its next start. */
+const NEXT_KUBECONFIG = "next.kubeconfig";
 
 export const CLIENT_SETTINGS: readonly WantedSetting[] = [
   { role: "apiserver", flag: "etcd-servers", reading: "value" },
   ...(["controller-manager", "scheduler", "admin"] as const).flatMap((role) =>
-    SERVER_FLAGS.map(
+    [...SERVER_FLAGS, NEXT_KUBECONFIG].map(
       (flag): WantedSetting => ({ role, flag, reading: flag === "master" ? "value" : "servers" }),
     ),
   ),
@@ -92,18 +94,21 @@ export function listProcessClients(processes: readonly PlaneProcess[]): readonly
   const dialling = new Set(CLIENT_SETTINGS.map(({ role }) => role));
   return processes
     .filter(({ role }) => dialling.has(role))
-    .map(({ role, machine, flags }) => {
-      const values = (role === "apiserver" ? ["etcd-servers"] : SERVER_FLAGS)
-        .map((flag) => flags?.get(flag) ?? [])
-        .find(({ length }) => length > 0);
-      return {
-        id: `${role}/${machine}`,
-        name: say`${PROGRAMS[role]} on ${machine}`,
-        of: role === "apiserver" ? "etcd" : "api",
-        hosts: values?.every((value) => value !== null) ? values.flatMap(listHosts) : null,
-        machine,
-        severity: role === "admin" ? "low" : "high",
-      };
+    .flatMap(({ role, machine, flags }) => {
+      const isSet = (flag: string): boolean => (flags?.get(flag) ?? []).length > 0;
+      const used = role === "apiserver" ? "etcd-servers" : SERVER_FLAGS.find(isSet);
+      const next = used === "kubeconfig" && isSet(NEXT_KUBECONFIG) ? [NEXT_KUBECONFIG] : [];
+      return [used, ...next].map((flag): Client => {
+        const values = flag !== undefined && isSet(flag) ? flags?.get(flag) : undefined;
+        return {
+          id: `${role}/${machine}`,
+          name: say`${PROGRAMS[role]} on ${machine}`,
+          of: role === "apiserver" ? "etcd" : "api",
+          hosts: values?.every((value) => value !== null) ? values.flatMap(listHosts) : null,
+          machine,
+          severity: role === "admin" ? "low" : "high",
+        };
+      });
     });
 }
 

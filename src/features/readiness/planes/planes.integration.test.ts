@@ -43,7 +43,10 @@ async function compare(usual: Files, third: Files) {
     const root = makeFolder({ args: "", ...usual, ...(node === "cp-3" && third) });
     const script = async (text: string, args: readonly string[]) => {
       const env = { PATH: `${root}/bin:${process.env["PATH"]}` };
-      const input = text.replaceAll("/etc/rancher/", `${root}/`);
+      const input = text
+        .replaceAll("/etc/rancher/", `${root}/`)
+        .replaceAll("/proc/$pid/mountinfo", `${root}/mountinfo`)
+        .replaceAll("${1#host:}", "${1#host:}.new");
       const stdout = execFileSync("sh", ["-s", ...args], { input, env, encoding: "utf8" });
       printed += stdout + (stdout.match(/\S{80,}/g) ?? []).map((each) => atob(each)).join();
       return { exitCode: 0, stdout, stderr: "" };
@@ -138,6 +141,12 @@ test("a scheduler's kubeconfig is followed through its config file", async () =>
     "high scheduler/cp-2",
     "high scheduler/cp-3",
   ]);
+});
+
+test("a kubeconfig that was replaced under its pod counts too", async () => {
+  const usual = { ...args("scheduler", "--kubeconfig=~/s"), s: "server: https://127.0.0.1:6443" };
+  const third = { mountinfo: "9 8 0:1 ~/s//deleted ~/s ro", "s.new": "server: https://cp-1:6443" };
+  expect((await compare(usual, third)).found).toEqual(["high scheduler/cp-3"]);
 });
 
 const SIGNING = api("--service-account-key-file=~/pub --service-account-signing-key-file=~/key");

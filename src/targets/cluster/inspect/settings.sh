@@ -11,13 +11,17 @@ export LC_ALL=C
 
 digest() { { printf %s "$salt"; cat; } | sha256sum | cut -c1-32 | grep .; }
 
-# Sets $file to the path $1 as the process of $role sees it.
+# Sets $file to the path $1 as the process of $role sees it. "host:PATH" is the machine's own.
 locate() {
   case $pids in
   *" $role "*) pid=${pids##*" $role "}; pid=${pid%% *} ;;
   *) pid=1 ;;
   esac
-  case $1 in /*) file=/proc/$pid/root$1 ;; *) file=/proc/$pid/cwd/$1 ;; esac
+  case $1 in
+  host:*) file=${1#host:} ;;
+  /*) file=/proc/$pid/root$1 ;;
+  *) file=/proc/$pid/cwd/$1 ;;
+  esac
   [ -f "$file" ] && [ -r "$file" ]
 }
 
@@ -38,7 +42,7 @@ split_flags() {
     END { flush("true") }'
 }
 
-# Adds the settings that etcd and the scheduler take from a file.
+# Adds the settings that etcd and the scheduler take from a file, and a replaced kubeconfig.
 add_config_files() {
   while read -r role flag value; do
     printf '%s %s %s\n' "$role" "$flag" "$value"
@@ -46,6 +50,11 @@ add_config_files() {
     etcd:config-file)
       locate "$value" || { echo "etcd !"; continue; }
       sed 's/ #.*//' "$file" | tr -d "\"'" | sed -n 's/^\([a-z-]*\): *\([^ ].*\)/etcd \1 \2/p'
+      ;;
+    *:kubeconfig)
+      # A pod keeps a mounted file that was replaced, and gets the new one at its next start.
+      locate "$value"
+      ! grep -qsF "$value//deleted $value " "/proc/$pid/mountinfo" || echo "$role next.kubeconfig host:$value"
       ;;
     scheduler:config)
       ! locate "$value" || tr -d "\"'" <"$file" | sed -n 's/^ *kubeconfig: *\([^ ,]*\).*/scheduler config.kubeconfig \1/p'
