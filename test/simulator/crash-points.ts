@@ -66,13 +66,13 @@ export function takePoint(
 
 export async function recordCrashPoints(
   name: string,
-  scenario: Omit<Scenario, "edit"> = {},
+  scenario: Scenario = {},
 ): Promise<RecordedRun> {
   const points: CrashPoint[] = [];
   let listDamage: RecordedRun["listDamage"] = () => ["the run did not begin"];
   const run = await simulate(name, {
     ...scenario,
-    edit: sampleRarely,
+    edit: (playbook) => sampleRarely(scenario.edit?.(playbook) ?? playbook),
     before: (stage) => {
       const { world } = stage;
       listDamage = watchDamage(world);

@@ -1,6 +1,7 @@
 // `recover` restarts a control plane only where that is needed.
 import { expect, test } from "vitest";
 import { crashAt, recordCrashPoints } from "./crash-points.ts";
+import { checkSecondRecover } from "./crash-rules.ts";
 import { watchOutages } from "./inspect.ts";
 
 test("recover stops nothing before the restore's first stop, and everything after it", async () => {
@@ -15,4 +16,21 @@ test("recover stops nothing before the restore's first stop, and everything afte
   };
   expect(await countOutages("deadman.armed")).toBe(0);
   expect(await countOutages("wait.apiReady")).toBe(6);
+});
+
+test("members with a lowered quota are restarted by the first recover, and not by the second", async () => {
+  using run = await recordCrashPoints("etcd/quota-full", {
+    edit: (playbook) => ({
+      ...playbook,
+      method: playbook.method.map((step) =>
+        step.kind === "drill" ? { ...step, with: { ...step.with, quota: "8MiB" } } : step,
+      ),
+    }),
+  });
+  const point = run.points.find(({ after }) => after === "etcd.fill");
+  if (point === undefined) throw new Error("etcd was not filled");
+  const { world, recover } = await crashAt(run, point);
+  expect(world.cluster().state.quotas.size).toBe(3);
+  expect([await recover(), world.cluster().state.quotas.size]).toEqual([[], 0]);
+  expect((await checkSecondRecover(run, point)).problems).toEqual([]);
 });
