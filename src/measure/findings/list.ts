@@ -136,7 +136,9 @@ function undecidedPathDrafts({ collected, evidence }: JudgedRun): readonly Draft
     const window = evidence.windows.find(({ stepId }) => stepId === check.step);
     if (undecided === null || window === undefined) return [];
     const remedy = holdFor(window, undecided.neededHoldMs);
-    return [{ kind: "caveat", subject: say`Note`, what: undecided.what, verdict: null, remedy }];
+    const advice = say`To see whether the cluster's own clients recover, keep the fault in place longer.`;
+    const { what } = undecided;
+    return [{ kind: "caveat", subject: say`Note`, what, verdict: null, advice, remedy }];
   });
 }
 

@@ -78,7 +78,7 @@ function chooseAdvice({ verdict, advice, remedy }: Draft): Text {
   // The record's own advice names both a flag and a line, because it can't know which applies.
   if (remedy?.change === "hold")
     return verdict === null
-      ? say`To test heartbeats too, keep the fault in place longer.`
+      ? (advice ?? say`To test heartbeats too, keep the fault in place longer.`)
       : say`The fault ended too soon for a verdict. Keep it in place longer.`;
   if (advice !== undefined) return advice;
   return verdict === "missed"
