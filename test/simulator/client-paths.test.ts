@@ -64,10 +64,30 @@ test("DNS that knows only the victim fails the run", async () => {
   expect(run.summary).toMatch(/^A Service's new name did not resolve/);
 });
 
+test("a path that works at first, and breaks later in the fault, fails the run", async () => {
+  const onEvent = ({ type }: RunEvent, { world }: Stage): void => {
+    const stick = (stuckWatchers: string[]) => Object.assign(world.traits, { stuckWatchers });
+    if (type !== "step.intent") return;
+    world.clock.after(40_000, () => stick(["dns"]));
+    world.clock.after(110_000, () => stick([]));
+  };
+  const run = await drill(CRASH, { ...REAL, set: { ...set, hold: "100s" }, onEvent });
+  expect(run.reasons).toContainEqual(
+    expect.stringMatching(/^A Service's new name did not resolve/),
+  );
+});
+
+test("a victim that pods can't reach after the undo fails the run", async () => {
+  const onEvent = fromFault({ serversClosedToPods: ["cp-1"] });
+  const run = await drill(CRASH, { ...REAL, set, onEvent });
+  expect(run.outcome).toBe("failed");
+  expect(run.summary).toMatch(/^Pods could not use the API server on cp-1 .* after the drill/);
+});
+
 test("a server that rejects a token which the others accept fails the run", async () => {
   const run = await drill(CRASH, { ...REAL, set, traits: { serversWithOtherKey: ["cp-2"] } });
   expect(run.outcome).toBe("failed");
-  expect(run.summary).toMatch(/^Pods could not authenticate to the API server on cp-2 /);
+  expect(run.summary).toMatch(/^Pods could not use the API server on cp-2 /);
 });
 
 test("a victim that comes back with another key fails the run", async () => {

@@ -46,7 +46,7 @@ function describeBroken({ path, names, brokenMs }: BrokenPath, when: Text): Text
   const [where, time] = [joinNames(names), formatDuration(brokenMs)];
   switch (path) {
     case "token":
-      return say`Pods could not authenticate to the API server on ${where} for ${time} ${when}.`;
+      return say`Pods could not use the API server on ${where} for ${time} ${when}.`;
     case "route":
       return say`Services were frozen on ${where}: a changed Service was not routed for ${time} ${when}.`;
     case "dns":
@@ -57,7 +57,9 @@ function describeBroken({ path, names, brokenMs }: BrokenPath, when: Text): Text
 function advise({ path }: PathGroup, phase: PathsChecked["phase"]): Text {
   switch (path) {
     case "token":
-      return say`Compare the API servers' service account keys, issuers and serving certificates.`;
+      return phase === "after"
+        ? say`Check that pods can reach that server, and compare the API servers' service account keys, issuers and serving certificates.`
+        : say`Compare the API servers' service account keys, issuers and serving certificates.`;
     case "route":
       return phase === "after"
         ? say`Check the log of kube-proxy, or of the network plugin that replaces it, and restart it.`

@@ -13,8 +13,12 @@ export const RECONNECT_MS = 25_000;
 const HUNG_WATCH_MS = 120_000;
 /** After a long outage, client-go pauses for up to 60 s between tries. */
 export const AFTER_UNDO_MS = 90_000;
-/** Below the 40 s in which the victim's own node may turn NotReady. */
-export const MAX_HOLD_MS = 35_000;
+/**
+ * How long a path in each state can keep a fault in. Without a reading, that is less than the 40 s
+ * in which the victim's own node may turn NotReady. A broken path's time counts only once the API
+ * takes writes again, which may take 30 s.
+ */
+export const MAX_HOLD_MS = { unknown: 35_000, broken: 60_000 } as const;
 
 /**
  * An API server that ends closes its clients' connections. One that has only lost its etcd doesn't,

@@ -9,6 +9,7 @@ import {
 } from "../../core/records/client-paths.ts";
 import type { PathState } from "../../probes/client-paths/protocol.ts";
 import { groupBy } from "../../util/group-by.ts";
+import { MAX_HOLD_MS, RECONNECT_MS } from "./allowance.ts";
 
 /** Added to a suggested hold, for the API to take the change and the pods to be asked. */
 const HOLD_MARGIN_MS = 15_000;
@@ -21,7 +22,10 @@ export interface PathCheck {
   readonly subject: string;
   /** The last reading that showed something. */
   state: PathState;
+  /** The longest that it was broken without a break. */
   brokenMs: number;
+  /** The failed readings since it last worked, and the time that they stand for. */
+  failures?: { readonly count: number; readonly forMs: number } | undefined;
 }
 
 export function listChecks(nodes: readonly string[], servers: readonly string[]): PathCheck[] {
@@ -32,15 +36,25 @@ export function listChecks(nodes: readonly string[], servers: readonly string[])
   );
 }
 
-export function resetCheck(check: Pick<PathCheck, "path" | "node" | "subject">): PathCheck {
-  return { ...check, state: "unknown", brokenMs: 0 };
+export function resetCheck({
+  path,
+  node,
+  subject,
+}: Pick<PathCheck, "path" | "node" | "subject">): PathCheck {
+  return { path, node, subject, state: "unknown", brokenMs: 0 };
 }
 
-/** `spanMs` is the time that the reading stands for. */
+/**
+ * Updates a check with a reading that stands for `spanMs`. A path that has worked must fail twice
+ * in a row, because a change may take a moment to reach its node.
+ */
 export function noteReading(check: PathCheck, state: PathState, spanMs: number): void {
   if (state === "unknown") return;
+  const { count = 0, forMs = 0 } = check.failures ?? {};
+  check.failures = state === "ok" ? undefined : { count: count + 1, forMs: forMs + spanMs };
+  if (check.state === "ok" && check.failures?.count === 1) return;
   check.state = state;
-  if (state === "broken") check.brokenMs += spanMs;
+  check.brokenMs = Math.max(check.brokenMs, check.failures?.forMs ?? 0);
 }
 
 /**
@@ -51,6 +65,14 @@ export function isJudgeable(check: PathCheck, baseline: readonly PathCheck[]): b
   if (check.path !== "token" || check.state !== "broken") return check.state === "ok";
   return baseline.some(
     ({ path, node, state }) => path === "token" && node === check.node && state === "ok",
+  );
+}
+
+/** Whether keeping a fault in could still decide a path. */
+export function needsLongerHold(checks: readonly PathCheck[], heldMs: number): boolean {
+  return (
+    checks.every(({ brokenMs }) => brokenMs < RECONNECT_MS) &&
+    checks.some(({ state }) => state !== "ok" && heldMs < MAX_HOLD_MS[state])
   );
 }
 

@@ -2,6 +2,7 @@
 
 import { canarySettings } from "../../core/kube/canaries.ts";
 import { type KubeClient, runLabel } from "../../core/kube/client.ts";
+import type { PathsChecked } from "../../core/records/client-paths.ts";
 import { type ClientPod, startClientPod } from "../../probes/client-paths/pod.ts";
 import type { PathState } from "../../probes/client-paths/protocol.ts";
 import { joinNames } from "../../text/lists.ts";
@@ -31,11 +32,12 @@ const MAX_SPAN_MS = 10_000;
 export interface Clients {
   readonly nodes: readonly string[];
   /**
-   * Changes the Service, and updates the checks until all work or `goesOn` is false. Only the
-   * signal makes it throw.
+   * Changes the Service, and updates the checks until each has worked with that change, or until
+   * `goesOn` is false. Only the signal makes it throw.
    */
   readonly follow: (
     checks: readonly PathCheck[],
+    phase: "baseline" | PathsChecked["phase"],
     goesOn: () => boolean,
     signal: AbortSignal,
   ) => Promise<void>;
@@ -109,9 +111,10 @@ function createFollower(
   servers: readonly ApiServer[],
 ): Clients["follow"] {
   const version = { route: 0, name: 0 };
-  return async (checks, goesOn, signal) => {
+  return async (checks, phase, goesOn, signal) => {
     version.route += 1;
-    const listOpen = (): readonly PathCheck[] => checks.filter(({ state }) => state !== "ok");
+    const open = new Set(checks);
+    const listOpen = (): readonly PathCheck[] => [...open];
     /** Time counts only while the API takes the change. */
     let countedUntilMs: number | null = null;
     while (listOpen().length > 0 && goesOn()) {
@@ -127,14 +130,20 @@ function createFollower(
         pods.map(async (pod) => {
           const own = listOpen().filter(({ node }) => node === pod.node);
           const readings = await askPod(pod, own, servers, changed, signal);
-          if (!signal.aborted)
-            for (const [check, state] of readings) noteReading(check, state, spanMs);
+          if (signal.aborted) return;
+          for (const [check, state] of readings) {
+            // After the undo every API server is due, so one that a pod can't reach is broken.
+            const isDue = phase === "after" && check.path === "token";
+            noteReading(check, isDue && state === "unknown" ? "broken" : state, spanMs);
+            if (state === "ok") open.delete(check);
+          }
         }),
       );
     }
   };
 }
 
+/** Returns no readings if the pod gives no answer. */
 async function askPod(
   pod: ClientPod,
   checks: readonly PathCheck[],
@@ -152,11 +161,12 @@ async function askPod(
     ...(checks.some(({ path }) => path === "dns") && { name }),
   };
   const reply = await orUnknown(pod.ask(question, signal));
+  if (reply === null) return [];
   return checks.map((check) => {
     const states = {
-      token: reply?.servers?.[servers.findIndex((server) => server.name === check.subject)],
-      route: reply?.route,
-      dns: reply?.name,
+      token: reply.servers?.[servers.findIndex((server) => server.name === check.subject)],
+      route: reply.route,
+      dns: reply.name,
     };
     return [check, states[check.path] ?? "unknown"];
   });

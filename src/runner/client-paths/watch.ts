@@ -9,17 +9,19 @@ import { nameAllPaths, namePaths } from "../../measure/harms/client-paths.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
+import { sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { ServiceContext } from "../measuring/service-probes.ts";
 import { listRiskySteps, listVictimNodes } from "../node-leases/scope.ts";
 import type { Watch } from "../watch/watch.ts";
-import { AFTER_UNDO_MS, allowedDuringMs, MAX_HOLD_MS, RECONNECT_MS } from "./allowance.ts";
+import { AFTER_UNDO_MS, allowedDuringMs } from "./allowance.ts";
 import {
   groupChecks,
   isJudgeable,
   listChecks,
+  needsLongerHold,
   type PathCheck,
   resetCheck,
   summarizeChecks,
@@ -29,6 +31,8 @@ import { type Clients, startClients } from "./clients.ts";
 import { explainFailure, findCheckedCluster, surveyCluster } from "./survey.ts";
 
 const BASELINE_MS = 15_000;
+/** During a fault, the pause after every path has worked. */
+const ROUND_PAUSE_MS = 8000;
 /** After the undo, the wait for a pod or a server that gives no answer at all. */
 const MAX_SILENCE_MS = 60_000;
 
@@ -83,7 +87,7 @@ export async function watchClientPaths(
       survey.servers.map(({ name }) => name),
     );
     const untilMs = journal.nowMs() + BASELINE_MS;
-    await clients.follow(checks, () => journal.nowMs() < untilMs, signal);
+    await clients.follow(checks, "baseline", () => journal.nowMs() < untilMs, signal);
     const judged = checks.filter((check) => isJudgeable(check, checks));
     for (const group of groupChecks(withoutShown(checks, judged)))
       onUnchecked(say`${namePaths(group)}, which didn't work before the drill`);
@@ -107,6 +111,18 @@ interface Trial {
   readonly allowedMs: number;
   readonly startedAtMs: number;
   readonly ending: AbortController;
+}
+
+/** Tries every path again and again, because one may break late, as when a lost node's pods go. */
+async function followFault(
+  clients: Clients,
+  checks: readonly PathCheck[],
+  signal: AbortSignal,
+): Promise<void> {
+  while (!signal.aborted) {
+    await clients.follow(checks, "fault", () => !signal.aborted, signal);
+    await sleep(ROUND_PAUSE_MS, signal);
+  }
 }
 
 function followFaults(
@@ -151,15 +167,10 @@ function followFaults(
       const allowedMs = allowedDuringMs(faults, view);
       trial = { step: intent.step, checks, allowedMs, startedAtMs: journal.nowMs(), ending };
       // A pod's link takes one question at a time.
-      following = following.then(() =>
-        bestEffort(clients.follow(checks, () => !ending.signal.aborted, ending.signal)),
-      );
+      following = following.then(() => bestEffort(followFault(clients, checks, ending.signal)));
     },
     needsTime: () =>
-      trial !== null &&
-      journal.nowMs() - trial.startedAtMs < MAX_HOLD_MS &&
-      trial.checks.some(({ state }) => state !== "ok") &&
-      trial.checks.every(({ brokenMs }) => brokenMs < RECONNECT_MS),
+      trial !== null && needsLongerHold(trial.checks, journal.nowMs() - trial.startedAtMs),
     endTrial,
     finish: async (mayWait, signal) => {
       endTrial();
@@ -181,7 +192,7 @@ function followFaults(
         );
       };
       // A stop only ends the wait: what is still open is reported as not checked.
-      await bestEffort(clients.follow(checks, () => checks.some(isOpen), signal));
+      await bestEffort(clients.follow(checks, "after", () => checks.some(isOpen), signal));
       record({ step: lastStep, ...summarizeChecks(checks, AFTER_UNDO_MS, "after") });
     },
     [Symbol.asyncDispose]: async () => {

@@ -57,6 +57,7 @@ function reaches({ kube, machines }: Cluster, node: string, host: string): boole
 
 function tryToken(cluster: Cluster, node: string, address: Address): PathState {
   const host = `cp-${address.host.split(".").at(-1)}`;
-  if (!reaches(cluster, node, host)) return "unknown";
+  if (!reaches(cluster, node, host) || cluster.traits.serversClosedToPods.includes(host))
+    return "unknown";
   return okIf(!cluster.traits.serversWithOtherKey.includes(host));
 }

@@ -60,6 +60,8 @@ export const HEALTHY = {
   stuckWatchers: [] as readonly string[],
   /** Control planes whose API server rejects pods' tokens. */
   serversWithOtherKey: [] as readonly string[],
+  /** Control planes whose API server pods can't reach. */
+  serversClosedToPods: [] as readonly string[],
   /** Nodes that can't start a client pod. */
   nodesWithoutImage: [] as readonly string[],
   podsPerNode: 110,
