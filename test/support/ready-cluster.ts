@@ -42,6 +42,7 @@ export interface ReadyCluster {
   readonly etcdSettings: Map<string, string>;
   /** By node, the addresses that its kubelet dials instead of a local balancer. */
   readonly kubeletServers: Map<string, readonly string[]>;
+  resolve?: (node: string, name: string) => Promise<readonly string[]>;
   settings: ReadSettings;
   readonly certificates: NodeCertificate[];
   readonly clocks: ClockOffset[];
@@ -269,7 +270,10 @@ function readyTarget(cluster: ReadyCluster): Target {
     machines: reachable
       ? {
           containers: async () => [],
-          traffic: fakeTraffic(() => ({ cuts: [], containers: [] })),
+          traffic: {
+            ...fakeTraffic(() => ({ cuts: [], containers: [] })),
+            ...(cluster.resolve && { resolve: cluster.resolve }),
+          },
           kubeletServer: async (node) => ({
             host: "api",
             port: 6443,

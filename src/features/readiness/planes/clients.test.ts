@@ -87,3 +87,29 @@ test("without SSH, k3s's settings come from its nodes' annotations", async () =>
   expect(found).toEqual(["server/secrets-encryption", "apiserver/feature-gates"]);
   expect(unchecked).toMatch(/behind --token/);
 });
+
+test.each<[string, (node: string) => string, string[]]>([
+  [
+    "one server's, which is loopback there",
+    (node) => (node === "cp-1" ? "127.0.1.1" : "address-of-cp-1"),
+    ["kube-system/configmap/kube-proxy"],
+  ],
+  ["loopback on every machine", () => "127.0.0.1", []],
+])("kube-proxy dials a name that is %s", async (_name, answer, expected) => {
+  const { found } = await check((cluster) => {
+    cluster.resolve = async (node) => [answer(node)];
+    cluster.api[`${MAPS}/kube-proxy`] = { data: { a: "server: https://api.example:6443" } };
+  });
+  expect(found).toEqual(expected);
+});
+
+test("an address that only an API server's flag names is that server's", async () => {
+  const { found } = await check((cluster) => {
+    cluster.reachable = false;
+    cluster.api[`${MAPS}/kube-proxy`] = { data: { a: "server: https://192.0.2.7:6443" } };
+    for (const { metadata, spec } of cluster.api["/api/v1/pods"])
+      if (metadata.name.startsWith("kube-apiserver") && spec.nodeName === "cp-2")
+        spec.containers[0].command.push("--advertise-address=192.0.2.7");
+  });
+  expect(found).toEqual(["kube-system/configmap/kube-proxy"]);
+});

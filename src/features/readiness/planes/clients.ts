@@ -16,7 +16,14 @@ const SERVER_FLAGS = ["master", "config.kubeconfig", "kubeconfig"] as const;
 /** A kubeconfig that was replaced on the machine, which the process reads at its next start. */
 const NEXT_KUBECONFIG = "next.kubeconfig";
 
+/** An API server may serve on an address that its Node doesn't list. */
+export const ADVERTISED: WantedSetting = {
+  role: "apiserver",
+  flag: "advertise-address",
+  reading: "value",
+};
 export const CLIENT_SETTINGS: readonly WantedSetting[] = [
+  ADVERTISED,
   { role: "apiserver", flag: "etcd-servers", reading: "value" },
   ...(["controller-manager", "scheduler", "admin"] as const).flatMap((role) =>
     [...SERVER_FLAGS, NEXT_KUBECONFIG].map(

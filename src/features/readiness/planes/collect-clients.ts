@@ -12,8 +12,9 @@ import type { Read } from "../../predictions/read/missing.ts";
 import { missing } from "../../predictions/read/read-list.ts";
 import { isControlPlane } from "../collect-machines.ts";
 import type { PodSummary } from "../seen.ts";
-import { listApiClients, listPodClients, listProcessClients } from "./clients.ts";
+import { ADVERTISED, listApiClients, listPodClients, listProcessClients } from "./clients.ts";
 import type { Client, PlaneProcess, Route, Routes } from "./facts.ts";
+import { readFlag } from "./processes.ts";
 
 /** A name is looked up on this many machines, because each may give its own address. */
 const RESOLVERS = 3;
@@ -58,11 +59,12 @@ export async function collectRoutes(
     if (isAddress(host) || isLocalHost(host) || IN_CLUSTER.test(host)) return [host];
     if (machines === null) return null;
     const asked = own !== undefined && planes.includes(own) ? [own] : planes.slice(0, RESOLVERS);
-    const answers = asked.map((node) => {
+    const answers = asked.map(async (node) => {
       const key = `${node} ${host}`;
       if (!lookups.has(key) && lookups.size < MAX_NAMES * RESOLVERS)
         lookups.set(key, orUnknown(machines.traffic.resolve(node, host, signal)));
-      return lookups.get(key) ?? Promise.resolve(null);
+      // Many machines resolve their own name to a loopback address, such as 127.0.1.1.
+      return (await lookups.get(key))?.map((address) => (isLocalHost(address) ? node : address));
     });
     const found = (await Promise.all(answers)).flatMap((addresses) => addresses ?? []);
     return found.length === 0 ? null : found;
@@ -98,7 +100,7 @@ async function traceRoute(
     client.mayBeForeign !== true &&
     servers.length === 0 &&
     hosts.length === 1 &&
-    !addresses.some(isLocalHost);
+    !addresses.some((address) => isLocalHost(address) || address === client.machine);
   const unresolved = ends.find((end) => isOpaque || (!hasOtherWay && end.addresses === null));
   const [only = null] = hasOtherWay || unresolved !== undefined ? [] : reached;
   return {
@@ -113,22 +115,29 @@ function listServers(
   nodes: readonly Node[],
   processes: readonly PlaneProcess[],
 ): Readonly<Record<Client["of"], readonly Server[]>> {
-  const toServer = (machine: string, urls: readonly (string | null)[] = []): Server => {
+  const toServer = (machine: string, hosts: readonly string[] = []): Server => {
     const node = nodes.find(({ metadata }) => metadata.name === machine);
     const addresses = [
       machine,
       machines.find(({ name }) => name === machine)?.address ?? "",
       ...getObjects(node, "status", "addresses").map((each) => getString(each, "address")),
-      ...urls.map((url) => urlHost(url ?? "")),
+      ...hosts,
     ];
     return { machine, addresses: addresses.filter((each) => each !== "" && !isLocalHost(each)) };
   };
+  const advertised = readFlag(processes, ADVERTISED.role, ADVERTISED.flag);
+  const listAdvertised = (name: string): readonly string[] =>
+    advertised.flatMap(({ machine, values }) => (machine === name ? values : []));
   const known = [
-    ...members.map(({ machine, name, peerUrl }) => toServer(machine ?? name, [peerUrl])),
-    ...strays.map(({ name, peerUrl, clientUrl }) => toServer(name, [peerUrl, clientUrl])),
+    ...members.map(({ machine, name, peerUrl }) => toServer(machine ?? name, [urlHost(peerUrl)])),
+    ...strays.map(({ name, peerUrl, clientUrl }) =>
+      toServer(name, [urlHost(peerUrl), urlHost(clientUrl ?? "")]),
+    ),
   ];
   return {
-    api: nodes.filter(isControlPlane).map(({ metadata }) => toServer(metadata.name)),
+    api: nodes
+      .filter(isControlPlane)
+      .map(({ metadata }) => toServer(metadata.name, listAdvertised(metadata.name))),
     etcd:
       known.length > 0
         ? known

@@ -18,7 +18,7 @@ import { missing } from "../../predictions/read/read-list.ts";
 import { isControlPlane } from "../collect-machines.ts";
 import type { PodSummary } from "../seen.ts";
 import { CLIENT_SETTINGS } from "./clients.ts";
-import { ENCRYPTION } from "./encryption.ts";
+import { ENCRYPTION, RELOAD_SETTINGS } from "./encryption.ts";
 import type { PlaneProcess } from "./facts.ts";
 import { PROGRAMS } from "./processes.ts";
 import { SHARED_SETTINGS } from "./shared-settings.ts";
@@ -28,6 +28,7 @@ export const WANTED_SETTINGS: readonly WantedSetting[] = [
   ...SHARED_SETTINGS,
   ...TRUST_SETTINGS,
   ENCRYPTION,
+  ...RELOAD_SETTINGS,
   ...CLIENT_SETTINGS,
 ];
 

@@ -15,6 +15,15 @@ export const ENCRYPTION: WantedSetting = {
   reading: "encryption",
 };
 
+/** The node reports the first of these if the file has changed since the server started. */
+const CHANGED = `changed.${ENCRYPTION.flag}`;
+const RELOADS = `${ENCRYPTION.flag}-automatic-reload`;
+export const RELOAD_SETTINGS: readonly WantedSetting[] = [CHANGED, RELOADS].map((flag) => ({
+  role: "apiserver",
+  flag,
+  reading: "value",
+}));
+
 const PLAIN = "identity";
 
 interface Section {
@@ -46,7 +55,17 @@ export function compareEncryption(
       ? []
       : [say`objects that ${writer.machine} stores can't be read on ${joinMachines(unable)}`];
   });
+  const outdated = readFlag(processes, ENCRYPTION.role, CHANGED).filter(
+    ({ values, flags }) => values.length > 0 && flags.get(RELOADS)?.at(-1) !== "true",
+  );
   return [
+    ...(outdated.length > 0
+      ? [
+          {
+            unchecked: say`the encryption configuration on ${joinMachines(outdated)} has changed since the API server started, so that server may still use other keys`,
+          },
+        ]
+      : []),
     ...(evidence.length > 0
       ? [{ ...describeDifference(ENCRYPTION.role, ENCRYPTION.flag), evidence }]
       : []),

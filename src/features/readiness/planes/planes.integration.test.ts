@@ -1,7 +1,7 @@
 // Runs the node's script on real files, and judges what it prints.
 import { execFileSync } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -31,6 +31,9 @@ function makeFolder(files: Files): string {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text.replaceAll("~", root), { mode: 0o700 });
+    // Files are older than the processes, unless they say otherwise.
+    const writtenAt = text.includes("# just written") ? new Date(Date.now() + 60_000) : new Date(0);
+    utimesSync(join(root, path), writtenAt, writtenAt);
   }
   return root;
 }
@@ -235,6 +238,15 @@ test.each([
     found: isFine ? [] : ["high apiserver/encryption-provider-config"],
     unchecked: [],
   });
+});
+
+test.each([
+  ["", [expect.stringMatching(/on cp-3 has changed since the API server started/)]],
+  ["--encryption-provider-config-automatic-reload\n", []],
+])("an encryption file that is newer than its server, with %j", async (flag, unchecked) => {
+  const usual = encrypt("secrets", aes("a"));
+  const third = { args: usual.args + flag, enc: `${usual.enc}# just written\n` };
+  expect(await compare(usual, third)).toMatchObject({ found: [], unchecked });
 });
 
 const K3S = {

@@ -232,5 +232,6 @@ export const SHARED_SETTINGS: readonly SharedSetting[] = [
     "flannel-ipv6-masq": onOff(false),
     "secrets-encryption": onOff(false),
     "secrets-encryption-provider": one("aescbc"),
+    "supervisor-metrics": onOff(false),
   }),
 ];

@@ -25,6 +25,13 @@ locate() {
   [ -f "$file" ] && [ -r "$file" ]
 }
 
+# Whether $file was written after the process $pid started. Start times count hundredths of a second.
+is_newer_than_process() {
+  started=$(sed 's/.*) //' "/proc/$pid/stat" | cut -d ' ' -f 20)
+  now=$(cut -d ' ' -f 22 /proc/self/stat)
+  [ "$(($(date +%s) - $(date -r "$file" +%s) + 1))" -lt "$(((now - started) / 100))" ]
+} 2>/dev/null
+
 # Turns arguments into lines `ROLE FLAG VALUE`. The flag "-" says that the role was found.
 split_flags() {
   awk '
@@ -55,6 +62,9 @@ add_config_files() {
       # A pod keeps a mounted file that was replaced, and gets the new one at its next start.
       locate "$value"
       ! grep -qsF "$value//deleted $value " "/proc/$pid/mountinfo" || echo "$role next.kubeconfig host:$value"
+      ;;
+    apiserver:encryption-provider-config)
+      ! locate "$value" || ! is_newer_than_process || echo "$role changed.$flag true"
       ;;
     scheduler:config)
       ! locate "$value" || tr -d "\"'" <"$file" | sed -n 's/^ *kubeconfig: *\([^ ,]*\).*/scheduler config.kubeconfig \1/p'

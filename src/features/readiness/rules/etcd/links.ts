@@ -30,7 +30,7 @@ export const etcdLinks = defineRule({
         what: sentence(describeBrokenLink(link)),
         severity: costsQuorum ? "high" : "medium",
         evidence: costsQuorum
-          ? vital.map((name) => say`etcd loses its quorum if ${name} fails`)
+          ? vital.map((name) => say`etcd may lose its quorum if ${name} fails`)
           : [],
       };
     });
