@@ -2,6 +2,8 @@
 // has the other cases.
 import type { handOverOperations } from "../../../src/core/operations/hand-over.ts";
 import { member as findMember } from "../fake-cluster.ts";
+import { machineCertificates } from "../fake-machines.ts";
+import { expiryDate } from "../fake-pki.ts";
 import type { Fakes } from "./world.ts";
 
 export const handOverFakes: Fakes<typeof handOverOperations> = {
@@ -17,10 +19,13 @@ export const handOverFakes: Fakes<typeof handOverOperations> = {
   "data.discardCopy": (op, { perform }) => perform({ ...op, op: "data.discardAside" }),
   "pki.keepServing": ({ node, tag }, { perform }) =>
     perform({ op: "pki.copyAside", node, tag: `${tag}-serving` }),
-  "pki.unexpire": ({ node, tag }, { perform }) => {
+  "pki.unexpire": ({ node, tag }, { site, perform }) => {
+    const isExpired = machineCertificates(site, node).some(({ notAfter, servedNotAfter }) =>
+      [notAfter, servedNotAfter].includes(expiryDate(2020)),
+    );
     perform({ op: "pki.bringBack", node, tag: `${tag}-serving` });
     perform({ op: "pki.discardAside", node, tag });
-    perform({ op: "component.stop", component: `apiserver-${node}`, how: "kill" });
+    if (isExpired) perform({ op: "component.stop", component: `apiserver-${node}`, how: "kill" });
     return perform({ op: "component.start", component: `apiserver-${node}` });
   },
 };
