@@ -37,7 +37,7 @@ export interface RestartReader {
 
 /**
  * Name of a receipt in etcd's data, before the step's tag. The file is empty, moves with the data,
- * and has the time of the last write to the data that was discarded.
+ * and has the time of etcd's last commit to the data that was discarded.
  */
 export const DATA_RECEIPT = ".firedrill-back-";
 

@@ -22,16 +22,18 @@ const UNDO: readonly Op[] = [
   { op: "pki.bringBack", node, tag },
   { op: "member.start", member },
 ];
-const LIVE_LOG = "data/server/db/etcd/member/wal";
+const LIVE_LOG = "data/server/db/etcd/member/wal/0.wal";
 const NOW_TICKS = 900_000;
 
 /** A server that is held down, after it has run on restored data until a minute ago. */
 function restoredServer({ keys = "new" } = {}) {
   const host = shellNode("k3s.service");
   const { machine, root, write } = host;
-  const aside = `data/server/db/.${tag}/member/member/wal`;
+  const aside = `data/server/db/.${tag}/member/member/wal/0.wal`;
   write({
     [LIVE_LOG]: "new",
+    // k3s writes this at each start, also without a quorum.
+    "data/server/db/etcd/config": "",
     [aside]: "old",
     "data/server/token": keys,
     [`var/lib/firedrill/pki/${tag}/token`]: "old",

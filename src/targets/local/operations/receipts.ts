@@ -10,7 +10,7 @@ export function receiptPath(data: string, tag: string): string {
 }
 
 /**
- * Leaves a receipt in `data`, with the time of the last write below the folders. Without a receipt
+ * Leaves a receipt in `data`, with the time of etcd's last commit below the folders. Without a receipt
  * a later undo only restarts more, so a failure here doesn't stop this one.
  */
 export function leaveReceipt(data: string, tag: string, folders: readonly string[]): Promise<void> {
@@ -26,7 +26,7 @@ async function findLastWriteMs(folder: string): Promise<number> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(
     ifMissing([]),
   );
-  const files = entries.filter((entry) => entry.isFile() && !entry.name.startsWith(DATA_RECEIPT));
+  const files = entries.filter((entry) => entry.isFile() && entry.name.endsWith(".wal"));
   const stats = await Promise.all(
     files.map(({ parentPath, name }) => lstat(join(parentPath, name))),
   );

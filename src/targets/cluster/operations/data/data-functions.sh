@@ -41,12 +41,13 @@ copy_data_aside() {
   echo "copied $fd_size"
 }
 
-# TAG DATA FOLDER…: leaves a receipt in DATA, with the time of the last write below the folders.
+# TAG DATA FOLDER…: leaves a receipt in DATA, with the time of etcd's last commit below the folders.
+# Only the log counts: a late member that starts without a quorum touches other files, and serves nothing.
 # Without a receipt a later undo only restarts more, so a failure here doesn't stop this one.
 fd_leave_receipt() {
   fd_receipt=$2/__DATA_RECEIPT__$1
   shift 2
-  fd_last=$(find "$@" -type f ! -name '__DATA_RECEIPT__*' -exec ls -t {} + 2>/dev/null | head -n 1)
+  fd_last=$(find "$@" -type f -name '*.wal' -exec ls -t {} + 2>/dev/null | head -n 1)
   [ -z "$fd_last" ] || touch -r "$fd_last" "$fd_receipt" 2>/dev/null || true
 }
 
