@@ -21,7 +21,7 @@ const SEALED = { head: "", problem: null };
 test.each([
   ["60s", "met"],
   ["10s", "inconclusive"],
-])("an API outage of 20 s is no outage of replicas: a limit of %s is %s", async (rto, verdict) => {
+])("an API outage of 20 s is not an outage of replicas: a limit of %s is %s", async (rto, verdict) => {
   const { objectives, harms = [], reasons } = printedRun(await stopApi(rto), SEALED);
   expect(objectives[0]).toMatchObject({ verdict, unseen: true });
   expect(harms.map(({ subject }) => subject)).not.toContain("workloads");

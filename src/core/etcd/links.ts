@@ -10,7 +10,7 @@ import { areApart, type Pair } from "./partition.ts";
 const DIAL_MS = { first: 2000, second: 5000 };
 const CONFIRM_AFTER_MS = 1000;
 
-/** What one member knows of another. Null means that it could not be read. */
+/** One member's reading of its link to another. Null means that it could not be read. */
 export interface PeerReading {
   readonly from: string;
   readonly to: string;

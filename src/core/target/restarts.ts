@@ -1,4 +1,4 @@
-// What a target shows about an undo that puts files back and restarts the processes that read them.
+// The live status of an undo that puts files back and restarts the processes that read them.
 // Times are on this process's monotonic clock.
 
 import type { Op } from "../operations/index.ts";

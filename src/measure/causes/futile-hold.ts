@@ -28,7 +28,7 @@ interface Delay {
 
 /**
  * Why a longer fault would miss one of its limits, and then what to do instead; undefined if it
- * might meet them all. The verdict stays inconclusive, because a prediction is no measurement.
+ * might meet them all. The verdict stays inconclusive, because a prediction measures nothing.
  */
 export function predictMiss(
   window: FaultWindow,

@@ -12,7 +12,7 @@ const PROGRAM = {
   file: "dist/probes/client-paths/agent.js",
   resources: { requests: { cpu: "20m", memory: "64Mi" }, limits: { cpu: "500m", memory: "192Mi" } },
 };
-/** What Kubernetes mounts into any pod that uses the API. */
+/** The files that Kubernetes mounts into any pod that uses the API. */
 const CREDENTIALS = {
   container: { volumeMounts: [{ name: "token", mountPath: TOKEN_FOLDER, readOnly: true }] },
   volumes: [

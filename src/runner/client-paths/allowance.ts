@@ -1,4 +1,4 @@
-// How long a path may stay broken before it counts, and how long a run waits to find that out.
+// Limits on how long a path may stay broken, and on how long a run waits to find that out.
 
 import type { StepIntent } from "../../core/records/event.ts";
 import type { ClusterView } from "../../core/target/view.ts";

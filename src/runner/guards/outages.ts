@@ -1,4 +1,4 @@
-// Which members or servers are without service while a plan's faults are in.
+// Finds the members or servers that are without service while a plan's faults are in.
 
 import { largestFollowing, type Pair } from "../../core/etcd/partition.ts";
 import { quorumSize } from "../../core/kube/selector.ts";

@@ -93,7 +93,7 @@ async function traceRoute(
   );
   const addresses = ends.flatMap((end) => end.addresses ?? []);
   const reached = new Set(addresses.map(findServer));
-  // An address that is no server's own is a load balancer, or the client's own machine.
+  // An address that belongs to no server is a load balancer, or the client's own machine.
   const hasOtherWay = reached.size > 1 || reached.has(null);
   // Without knowing etcd's members, one remote address may be a member or a load balancer.
   const isOpaque =

@@ -1,4 +1,4 @@
-// What a check knows of the control plane's processes, and of their clients.
+// The facts that a check collects about the control plane's processes and their clients.
 
 import type { ProcessSettings, SettingsRole } from "../../../core/target/process-settings.ts";
 import type { Message } from "../../../text/say.ts";
@@ -22,7 +22,7 @@ export interface Client {
   /** Set if it runs on one machine, and can't move. */
   readonly machine?: string;
   readonly severity: Severity;
-  /** A host that is no member is probably an application's own etcd, and isn't looked up. */
+  /** A host other than a member is probably an application's own etcd, and isn't looked up. */
   readonly mayBeForeign?: boolean;
 }
 

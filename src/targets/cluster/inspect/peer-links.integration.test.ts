@@ -19,7 +19,7 @@ async function listen(state: "open" | "closed"): Promise<string> {
   return `https://127.0.0.1:${port}`;
 }
 
-/** What m1 knows of m2 and m3. */
+/** m1's readings of its links to m2 and m3. */
 async function read(states: readonly ("open" | "closed")[], text = "") {
   const urls = await Promise.all(states.map(listen));
   const peers = urls.map((peerUrl, at) => ({ name: `m${at + 1}`, id: `0a${at + 1}`, peerUrl }));
