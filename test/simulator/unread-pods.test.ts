@@ -21,13 +21,16 @@ const SEALED = { head: "", problem: null };
 test.each([
   ["60s", "met"],
   ["10s", "inconclusive"],
-])("an API outage of 20 s is not an outage of replicas: a limit of %s is %s", async (rto, verdict) => {
-  const { objectives, harms = [], reasons } = printedRun(await stopApi(rto), SEALED);
-  expect(objectives[0]).toMatchObject({ verdict, unseen: true });
-  expect(harms.map(({ subject }) => subject)).not.toContain("workloads");
-  expect(reasons.join(" ")).toMatch(/Replicas were not measured for 2\d/);
-  expect(reasons.join(" ")).not.toMatch(/busy|stayed ready/);
-});
+])(
+  "an API outage of 20 s is not an outage of replicas: a limit of %s is %s",
+  async (rto, verdict) => {
+    const { objectives, harms = [], reasons } = printedRun(await stopApi(rto), SEALED);
+    expect(objectives[0]).toMatchObject({ verdict, unseen: true });
+    expect(harms.map(({ subject }) => subject)).not.toContain("workloads");
+    expect(reasons.join(" ")).toMatch(/Replicas were not measured for 2\d/);
+    expect(reasons.join(" ")).not.toMatch(/busy|stayed ready/);
+  },
+);
 
 test("a stored run keeps its verdict", async () => {
   const stored = (await stopApi("10s")).map((event) =>
