@@ -10,7 +10,7 @@ import { sleep } from "../../src/util/clock.ts";
 import { crashAt, recordCrashPoints } from "./crash-points.ts";
 import { at, drill, listEvents } from "./drill.ts";
 import { addPolicyEngine, setFailurePolicy } from "./model/admission.ts";
-import { workload } from "./model/objects.ts";
+import { addWorker, workload } from "./model/objects.ts";
 import { NEVER } from "./model/timers.ts";
 import type { Scenario } from "./simulate.ts";
 
@@ -84,4 +84,13 @@ test("a member that doesn't start again opens the result with its error", async 
     }),
   });
   expect(run.reasons[0]).toMatch(/the undo failed: \S+ has a bad key/);
+});
+
+test("a restore is refused, and not blamed, if a workload is down beforehand", async () => {
+  const run = await drill("kubernetes/restore", {
+    traits: { habits: { worker: { startMs: 3_600_000 } } },
+    before: ({ world }) => addWorker(world.cluster()),
+  });
+  expect([run.outcome, listEvents(run, "step.intent")]).toEqual(["refused", []]);
+  expect(run.summary).toContain("demo/worker");
 });
