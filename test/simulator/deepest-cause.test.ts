@@ -122,3 +122,13 @@ test("a silent kubelet comes before the replicas that went missing with it", asy
     what: expect.stringContaining("No heartbeat came from w-1"),
   });
 });
+
+test("controllers without a leader come before the requests that waited for them", async () => {
+  const text = ownPlaybook({
+    objectives: [{ rto: "10s", probes: ["reconcile"] }, { rto: "5m", probes: ["api-read"] }],
+    method: [{ drill: "apiserver-kill", with: { server: "apiserver-cp-1" }, hold: "90s" }],
+  });
+  expect(await lead("ours", { text, traits: { standbyMayLead: false } })).toMatchObject({
+    causedBy: "leaders",
+  });
+});

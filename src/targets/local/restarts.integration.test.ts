@@ -40,6 +40,8 @@ test.each([
   const context = { ...paths, isRunning: async () => false } as unknown as DataContext;
   await performDataOp(BRING_BACK, context, signal);
   expect(await decide()).toBe(isNeedless);
+  mkdirSync(`${data}.fd-a-1.discarded`);
+  expect(await decide()).toBe(false);
   await restarts.removeReceipts(null, signal);
   expect(existsSync(receiptPath(data, "fd-a-1"))).toBe(false);
 });
