@@ -42,6 +42,12 @@ spec:
   clientPaths:
     enabled: ${{ parameters.clientPaths }}
     image: ${{ parameters.probeImage }}
+  steadyState:
+    - { etcd-healthy: {}, within: 30s }
+    - { etcd-members: { healthy: all }, within: 30s }
+    - { etcd-consistent: {}, within: 30s }
+    - { api-ready: {}, within: 60s }
+    - { workloads-available: {}, within: 60s }
   guards:
     allowQuorumLoss: true
     allowApiOutage: true

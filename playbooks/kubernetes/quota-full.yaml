@@ -35,6 +35,12 @@ spec:
   probes:
     api-read: { type: api-read, every: 50ms, deadline: 1s }
     etcd-write: false
+  steadyState:
+    - { etcd-healthy: {}, within: 30s }
+    - { etcd-members: { healthy: all }, within: 30s }
+    - { etcd-consistent: {}, within: 30s }
+    - { api-ready: {}, within: 60s }
+    - { workloads-available: {}, within: 60s }
   guards: { stopWhen: [{ probe: api-write, downFor: 2m }] }
   method:
     - name: Fill etcd to its quota

@@ -38,6 +38,7 @@ spec:
     - { api-ready: {}, within: 10s }
     - { lease-held: {}, within: 10s }
     - { nodes-ready: {}, within: 10s }
+    - { workloads-available: {}, within: 30s }
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Freeze the machine of the etcd leader

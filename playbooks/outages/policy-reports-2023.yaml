@@ -37,6 +37,12 @@ spec:
   probes:
     api-read: { type: api-read, every: 100ms, deadline: 1s }
     etcd-write: false
+  steadyState:
+    - { etcd-healthy: {}, within: 30s }
+    - { etcd-members: { healthy: all }, within: 30s }
+    - { etcd-consistent: {}, within: 30s }
+    - { api-ready: {}, within: 60s }
+    - { nodes-ready: {}, within: 60s }
   guards: { stopWhen: [{ probe: api-write, downFor: 5m }] }
   method:
     - name: Fill etcd to its quota

@@ -49,6 +49,7 @@ spec:
     - { etcd-healthy: {}, within: 10s }
     - { api-ready: {}, within: 10s }
     - { lease-held: {}, within: 10s }
+    - { nodes-ready: {}, within: 10s }
     - { workloads-available: {}, within: 30s }
   guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:

@@ -39,6 +39,12 @@ spec:
   clientPaths:
     enabled: ${{ parameters.clientPaths }}
     image: ${{ parameters.probeImage }}
+  steadyState:
+    - { etcd-healthy: {}, within: 30s }
+    - { etcd-members: { healthy: all }, within: 30s }
+    - { etcd-consistent: {}, within: 30s }
+    - { api-ready: {}, within: 60s }
+    - { workloads-available: {}, within: 60s }
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Kill it and keep it away

@@ -65,6 +65,21 @@ test("a playbook that takes etcd's quorum allows the API outage that follows on 
   expect(refused).toEqual([]);
 });
 
+test("a playbook that ends by checking all nodes or workloads also checks them before its fault", () => {
+  const blaming = shipped.filter((file) => {
+    const { steadyState, offered, after } = loadPlaybook(
+      readFileSync(join(root, file), "utf8"),
+      file,
+    );
+    const before = [...steadyState, ...(offered?.steadyState ?? [])].map((each) => each.assertion);
+    return after.expect.some(
+      ({ assertion }) =>
+        ["nodes-ready", "workloads-available"].includes(assertion) && !before.includes(assertion),
+    );
+  });
+  expect(blaming).toEqual([]);
+});
+
 test("the playbook that init writes is valid", () => {
   const { name, objectives, method } = loadPlaybook(STARTER, "first-drill.yaml");
   expect({ name, objectives: objectives.length, method: method.length }).toEqual({
