@@ -36,7 +36,7 @@ test.each([{}, REAL])("a healthy cluster shows every path, and leaves nothing: %
   const [during, after] = listEvents(run, "paths.checked");
   const clean = { broken: [], undecided: [], unknown: [] };
   expect([during, after]).toMatchObject([clean, clean]);
-  expect(during?.working.map(({ path }) => path)).toEqual(["token", "route", "dns"]);
+  expect(during?.working.map(({ path }) => path)).toEqual(["token", "api", "route", "dns"]);
   expect(during?.working[0]?.names).toEqual(["cp-2", "cp-3"]);
   expect(after?.working[0]?.names).toEqual(["cp-1", "cp-2", "cp-3"]);
   expect([listSkipped(run), listCanaryServices(run)]).toEqual([[], []]);
@@ -51,7 +51,23 @@ test.each([
   expect(run.outcome).toBe("failed");
   expect(run.summary).toMatch(/^Services were frozen on w-1: /);
   expect(run.reasons[0]).toMatch(/kube-proxy.* load balancer/);
+  expect(run.summary).not.toContain("connections to the API");
 });
+
+test.each([
+  [Infinity, "failed"],
+  [35_000, "passed"],
+])(
+  "a dead API server stays in the pods' Service for %d ms: %s",
+  async (dropEndpointMs, outcome) => {
+    const run = await drill(CRASH, { ...REAL, set, traits: { dropEndpointMs } });
+    expect(run.outcome).toBe(outcome);
+    expect(/connections to the API.*endpoint-reconciler-type/.test(run.summary)).toBe(
+      outcome === "failed",
+    );
+    expect(listEvents(run, "paths.checked")[0]?.undecided).toEqual([]);
+  },
+);
 
 test("the victim's own kube-proxy may wait for the undo", async () => {
   const traits = { watcherServers: { "cp-1": "cp-1" } };
@@ -108,7 +124,7 @@ test.each([
 });
 
 test.each([
-  [CRASH, { ...set, hold: "10s" }, "40 s"],
+  [CRASH, { ...set, hold: "10s" }, "60 s"],
   // An API server that has lost its etcd keeps its watches open, on a healthy cluster too.
   ["etcd/leader-stop", {}, "2 min 15 s"],
 ])("%s names a path that could still have recovered", async (name, values, hold) => {
@@ -119,7 +135,7 @@ test.each([
 });
 
 test.each<[Partial<Traits>, RegExp]>([
-  [{ stuckWatchers: ["w-1"] }, /^Service routes on w-1, which didn't work before/],
+  [{ stuckWatchers: ["dns"] }, /^new DNS names on .*, which didn't work before/],
   [{ serversWithOtherKey: ["cp-1", "cp-2", "cp-3"] }, /^pods' tokens at .* didn't work before/],
   [{ nodesWithoutImage: ["w-1"] }, /on w-1: the model's node has no image/],
 ])("%j is not checked, and no alarm", async (traits, why) => {

@@ -5,10 +5,11 @@ export const CLIENT_PATHS = "client-paths";
 
 /**
  * - "token": an API server accepts a pod's token.
+ * - "api": a node's pods reach the API by the Service "kubernetes", at every try.
  * - "route": a node routes a changed Service.
  * - "dns": a new name resolves in a node's pods.
  */
-export const PATHS = ["token", "route", "dns"] as const;
+export const PATHS = ["token", "api", "route", "dns"] as const;
 export type ClientPath = (typeof PATHS)[number];
 
 export interface PathGroup {

@@ -101,6 +101,7 @@ function describeHarm(
 
 function namePathHarm(path: Settled["path"]): Text {
   if (path === "token") return say`Rejected pod tokens`;
+  if (path === "api") return say`Pods' connections to the API`;
   return path === "dns" ? say`Unresolved DNS names` : say`Frozen Service routes`;
 }
 

@@ -47,6 +47,8 @@ function describeBroken({ path, names, brokenMs }: BrokenPath, when: Text): Text
   switch (path) {
     case "token":
       return say`Pods could not use the API server on ${where} for ${time} ${when}.`;
+    case "api":
+      return say`Some of the pods' connections to the API failed on ${where} for ${time} ${when}.`;
     case "route":
       return say`Services were frozen on ${where}: a changed Service was not routed for ${time} ${when}.`;
     case "dns":
@@ -60,6 +62,8 @@ function advise({ path }: PathGroup, phase: PathsChecked["phase"]): Text {
       return phase === "after"
         ? say`Check that pods can reach that server, and compare the API servers' service account keys, issuers and serving certificates.`
         : say`Compare the API servers' service account keys, issuers and serving certificates.`;
+    case "api":
+      return say`Check that the Service "kubernetes" drops a dead API server from its endpoints, which needs --endpoint-reconciler-type=lease.`;
     case "route":
       return phase === "after"
         ? say`Check the log of kube-proxy, or of the network plugin that replaces it, and restart it.`
@@ -76,6 +80,8 @@ export function namePaths({ path, names }: PathGroup): Text {
   switch (path) {
     case "token":
       return say`pods' tokens at the API server on ${where}`;
+    case "api":
+      return say`pods' connections to the API on ${where}`;
     case "route":
       return say`Service routes on ${where}`;
     case "dns":

@@ -18,7 +18,10 @@ const pod: PodSettings = {
     token: readFileSync(`${TOKEN_FOLDER}/token`, "utf8"),
     ca: readFileSync(`${TOKEN_FOLDER}/ca.crt`, "utf8"),
   }),
-  apiHost: process.env["KUBERNETES_SERVICE_HOST"] ?? "",
+  api: {
+    host: process.env["KUBERNETES_SERVICE_HOST"] ?? "",
+    port: Number(process.env["KUBERNETES_SERVICE_PORT"] ?? 443),
+  },
   resolvConf: readFileSync("/etc/resolv.conf", "utf8"),
   resolveSrv: (name) => new Resolver({ timeout: REQUEST_MS, tries: 1 }).resolveSrv(name),
 };

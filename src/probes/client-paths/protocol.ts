@@ -15,6 +15,8 @@ export interface Address {
 /** The pod tries only what the question names. */
 export interface PathQuestion {
   readonly servers?: readonly Address[];
+  /** Asks for the API at the address that Kubernetes gives every pod. */
+  readonly api?: true;
   readonly route?: Address;
   /** An SRV record, without the cluster's domain. */
   readonly name?: string;
@@ -27,6 +29,7 @@ export type PathState = "ok" | "broken" | "unknown";
 export interface PathReply {
   /** In the order of the question's servers. */
   readonly servers?: readonly PathState[] | undefined;
+  readonly api?: PathState | undefined;
   readonly route?: PathState | undefined;
   readonly name?: PathState | undefined;
 }

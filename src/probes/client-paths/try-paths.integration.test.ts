@@ -10,7 +10,7 @@ import { type PodSettings, tryPaths } from "./try-paths.ts";
 
 const POD: PodSettings = {
   readCredentials: () => ({ token: "secret", ca: "" }),
-  apiHost: "127.0.0.1",
+  api: { host: "127.0.0.1", port: 1 },
   resolvConf: "search shop.svc.corp.test svc.corp.test corp.test\n",
   resolveSrv: async (name) => (name === "new.svc.corp.test" ? [{}] : []),
 };
@@ -41,9 +41,24 @@ test("only a 401 or a wrong certificate counts against an API server", async () 
   expect(await tryPaths({ servers }, pod)).toEqual({
     servers: ["ok", "ok", "broken", "unknown", "unknown"],
   });
-  expect(await tryPaths({ servers: servers.slice(0, 1) }, { ...pod, apiHost: "api.test" })).toEqual(
-    { servers: ["broken"] },
-  );
+  expect(
+    await tryPaths(
+      { servers: servers.slice(0, 1) },
+      { ...pod, api: { host: "api.test", port: 1 } },
+    ),
+  ).toEqual({ servers: ["broken"] });
+});
+
+test("the API's Service works only if every connection reaches a server", async () => {
+  using pki = await testPki();
+  const read = (name: string): string => readFileSync(pki.file(name), "utf8");
+  const tls = { cert: read("server.crt"), key: read("server.key") };
+  const server = createHttpsServer(tls, (_, response) => response.writeHead(401).end());
+  const readCredentials = () => ({ token: "secret", ca: read("ca.crt") });
+  const pod = { ...POD, api: await listen(server), readCredentials };
+  expect(await tryPaths({ api: true }, pod)).toEqual({ api: "ok" });
+  server.once("connection", (socket) => socket.destroy());
+  expect(await tryPaths({ api: true }, pod)).toEqual({ api: "broken" });
 });
 
 test("a route works only if it leads to the pod's page", async () => {

@@ -14,28 +14,31 @@ import {
 
 /** Each lookup may reach another DNS server. Eight miss one of two in 1 of 256 checks. */
 const LOOKUPS = 8;
+/** Each connection may reach another API server. Twelve miss one of three in 1 of 130 checks. */
+const CONNECTIONS = 12;
 
 export interface PodSettings {
   /** Read for each question, because the kubelet renews the token. */
   readonly readCredentials: () => { readonly token: string; readonly ca: string };
-  /** The address that pods expect in an API server's certificate. */
-  readonly apiHost: string;
+  /** The Service "kubernetes". Pods expect its host in each API server's certificate. */
+  readonly api: Address;
   readonly resolvConf: string;
   /** Must use a new source port each time. */
   readonly resolveSrv: (name: string) => Promise<readonly unknown[]>;
 }
 
 export async function tryPaths(question: PathQuestion, pod: PodSettings): Promise<PathReply> {
-  const [servers, route, name] = await Promise.all([
+  const [servers, api, route, name] = await Promise.all([
     question.servers && Promise.all(question.servers.map((server) => tryToken(server, pod))),
+    question.api && tryApi(pod),
     question.route && tryRoute(question.route),
     question.name === undefined ? undefined : tryName(question.name, pod),
   ]);
-  return { servers, route, name };
+  return { servers, api, route, name };
 }
 
 /** A 403 comes after authentication, so it shows that the token was accepted. */
-function tryToken(server: Address, { readCredentials, apiHost }: PodSettings): Promise<PathState> {
+function tryToken(server: Address, { readCredentials, api }: PodSettings): Promise<PathState> {
   const { token, ca } = readCredentials();
   return new Promise((resolve) => {
     const request = httpsGet(
@@ -44,7 +47,7 @@ function tryToken(server: Address, { readCredentials, apiHost }: PodSettings): P
         path: "/api",
         agent: false,
         ca,
-        checkServerIdentity: (_, certificate) => checkServerIdentity(apiHost, certificate),
+        checkServerIdentity: (_, certificate) => checkServerIdentity(api.host, certificate),
         headers: { authorization: `Bearer ${token}` },
         signal: AbortSignal.timeout(REQUEST_MS),
       },
@@ -58,6 +61,14 @@ function tryToken(server: Address, { readCredentials, apiHost }: PodSettings): P
       resolve(isDistrusted ? "broken" : "unknown");
     });
   });
+}
+
+/** A rejected token also shows that a server is there. It is the token's path that reports it. */
+async function tryApi(pod: PodSettings): Promise<PathState> {
+  const tries = await Promise.all(
+    Array.from({ length: CONNECTIONS }, () => tryToken(pod.api, pod)),
+  );
+  return tries.includes("unknown") ? "broken" : "ok";
 }
 
 /** Reads the page, because a proxy on the way may accept any connection. */

@@ -1,11 +1,17 @@
 // Limits on how long a path may stay broken, and on how long a run waits to find that out.
 
+import type { ClientPath } from "../../core/records/client-paths.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { endsProcess, hitsEtcd, listHits } from "../node-leases/scope.ts";
 
 /** client-go's first five tries to watch again take up to 24 s. */
-export const RECONNECT_MS = 25_000;
+const RECONNECT_MS = 25_000;
+/**
+ * A dead API server stays in the Service "kubernetes" until its lease of 15 s has ended, and another
+ * server has looked, within 10 s. A new etcd leader starts that lease again, plus one election.
+ */
+const DROP_ENDPOINT_MS = 45_000;
 /**
  * A watch may hang until its connection times out after 45 s, or until the kubelet restarts an API
  * server that has lost its etcd, after 80 s.
@@ -19,6 +25,11 @@ export const AFTER_UNDO_MS = 90_000;
  * takes writes again, which may take 30 s.
  */
 export const MAX_HOLD_MS = { unknown: 35_000, broken: 60_000 } as const;
+
+/** How long a path may be broken on a healthy cluster, whatever the fault. */
+export function minAllowedMs(path: ClientPath): number {
+  return path === "api" ? DROP_ENDPOINT_MS : RECONNECT_MS;
+}
 
 /**
  * An API server that ends closes its clients' connections. One that has only lost its etcd doesn't,

@@ -9,7 +9,7 @@ import {
 } from "../../core/records/client-paths.ts";
 import type { PathState } from "../../probes/client-paths/protocol.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { MAX_HOLD_MS, RECONNECT_MS } from "./allowance.ts";
+import { MAX_HOLD_MS, minAllowedMs } from "./allowance.ts";
 
 /** Added to a suggested hold, for the API to take the change and the pods to be asked. */
 const HOLD_MARGIN_MS = 15_000;
@@ -71,17 +71,19 @@ export function isJudgeable(check: PathCheck, baseline: readonly PathCheck[]): b
 /** Whether keeping a fault in could still decide a path. */
 export function needsLongerHold(checks: readonly PathCheck[], heldMs: number): boolean {
   return (
-    checks.every(({ brokenMs }) => brokenMs < RECONNECT_MS) &&
+    checks.every(({ path, brokenMs }) => brokenMs < minAllowedMs(path)) &&
     checks.some(({ state }) => state !== "ok" && heldMs < MAX_HOLD_MS[state])
   );
 }
 
 export function summarizeChecks(
-  checks: readonly PathCheck[],
+  all: readonly PathCheck[],
   allowedMs: number,
   phase: PathsChecked["phase"],
 ): Omit<PathsChecked, "step"> {
-  const overdue = checks.filter(({ brokenMs }) => brokenMs >= allowedMs);
+  const checks = all.filter((check) => !followsFromRoute(check, all));
+  const limitMs = (path: ClientPath): number => Math.max(allowedMs, minAllowedMs(path));
+  const overdue = checks.filter(({ path, brokenMs }) => brokenMs >= limitMs(path));
   // The first overdue check ends the wait, while others of its path may be one reading behind.
   const broken = checks.filter(
     (check) =>
@@ -93,14 +95,25 @@ export function summarizeChecks(
   // After the undo, a check stays undecided only if its pod stopped answering.
   const undecided = others.filter(({ state }) => state === "broken" && phase === "fault");
   const unknown = others.filter((check) => !working.includes(check) && !undecided.includes(check));
-  const neededHoldMs = allowedMs + HOLD_MARGIN_MS;
   return {
     phase,
     working: groupChecks(working),
     broken: groupBroken(broken),
-    undecided: groupBroken(undecided).map((group) => ({ ...group, neededHoldMs })),
+    undecided: groupBroken(undecided).map((group) => ({
+      ...group,
+      neededHoldMs: limitMs(group.path) + HOLD_MARGIN_MS,
+    })),
     unknown: groupChecks(withoutShown(unknown, working)),
   };
+}
+
+/** A node that follows no Service also keeps a dead API server, which is no second finding. */
+function followsFromRoute({ path, node, state }: PathCheck, all: readonly PathCheck[]): boolean {
+  return (
+    path === "api" &&
+    state === "broken" &&
+    all.some((each) => each.path === "route" && each.node === node && each.state === "broken")
+  );
 }
 
 /** One pod's token is enough to show that a server accepts tokens. */

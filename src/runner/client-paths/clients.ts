@@ -157,6 +157,7 @@ async function askPod(
   );
   const question = {
     servers: servers.map(({ host, port }) => ({ host, port })),
+    ...(checks.some(({ path }) => path === "api") && { api: true as const }),
     ...(checks.some(({ path }) => path === "route") && { route }),
     ...(checks.some(({ path }) => path === "dns") && { name }),
   };
@@ -165,6 +166,7 @@ async function askPod(
   return checks.map((check) => {
     const states = {
       token: reply.servers?.[servers.findIndex((server) => server.name === check.subject)],
+      api: reply.api,
       route: reply.route,
       dns: reply.name,
     };

@@ -19,7 +19,7 @@ export const UNDO_LEAD_MS = 30_000;
  * covers it. The clients' paths take longer to judge than a probe.
  */
 export function confirmMs({ clientPaths }: Playbook): number {
-  return clientPaths === undefined ? 15_000 : 25_000;
+  return clientPaths === undefined ? 15_000 : 45_000;
 }
 
 /** `down` names all that this fault, and those that are still in, take out of service. */

@@ -35,11 +35,12 @@ export async function startModelClientPod(
     namespace,
     name: `firedrill-client-${node}`,
     uid: node,
-    ask: async ({ servers, route, name }) => {
+    ask: async ({ servers, api, route, name }) => {
       if (!isKubeletHeard(cluster, node)) throw new Error(`the pod on ${node} does not answer`);
       const ports = listPorts();
       return {
         servers: servers?.map((server) => tryToken(cluster, node, server)),
+        api: api && okIf(!listsDeadServer(cluster) && (follows(node) || !isAnyDown(cluster))),
         route: route && okIf(follows(node) && ports.some(({ port }) => port === route.port)),
         name:
           name === undefined
@@ -49,6 +50,17 @@ export async function startModelClientPod(
     },
     [Symbol.asyncDispose]: async () => undefined,
   };
+}
+
+function isAnyDown({ kube }: Cluster): boolean {
+  return kube.down.size > 0;
+}
+
+function listsDeadServer({ kube, state, clock, traits }: Cluster): boolean {
+  return [...kube.down].some(
+    (name) =>
+      clock.monoMs() < (state.since.get(`${name} fails`) ?? Infinity) + traits.dropEndpointMs,
+  );
 }
 
 function reaches({ kube, machines }: Cluster, node: string, host: string): boolean {

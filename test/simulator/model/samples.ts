@@ -107,6 +107,7 @@ function listBalanced(
   { kube, plane, state, traits }: Cluster,
   isNewConnection: boolean,
 ): readonly string[] {
+  if (traits.onlyBackend !== null) return [traits.onlyBackend];
   if (!isNewConnection || traits.balancerChecks === "readyz") return state.rotation;
   return kube.servers.filter(
     (name) => state.rotation.includes(name) || plane.components.get(name)?.running === true,
@@ -159,6 +160,8 @@ function askService({ cluster, params, n }: Asking): SampleCode {
   const port = /\.demo\.svc:(\d+)/.exec(String(params["url"]))?.[1];
   if (port !== undefined && asked?.spec?.ports?.some((each) => each.port === Number(port)) !== true)
     return SAMPLE.refused;
+  if (n % 2 === 0 && cluster.traits.halfFailing.includes(asked?.metadata.name ?? ""))
+    return SAMPLE.status502;
   const pods = listReady("demo", asked?.spec?.selector ?? { app: "web" });
   const pod = pods[n % pods.length];
   if (pod !== undefined && answersWithErrors(cluster, pod)) return SAMPLE.status503;

@@ -46,8 +46,12 @@ export const HEALTHY = {
   apiReconnectMs: 0,
   /** Until the balancer takes a failing API server out. */
   balancerCheckMs: 2000,
+  /** The only API server that the balancer knows, if it lacks the others. */
+  onlyBackend: null as string | null,
   /** A TCP check passes as long as the process exists. */
   balancerChecks: "readyz" as "readyz" | "tcp",
+  /** Until the Service "kubernetes" drops an API server that is down. */
+  dropEndpointMs: 15_000,
   leaseMs: 15_000,
   standbyMayLead: true,
   /** By node, the only control plane whose API server its kubelet knows. */
@@ -79,6 +83,8 @@ export const HEALTHY = {
   livenessNeeds: "nothing" as Need,
   readinessNeeds: "nothing" as Need,
   requestsNeed: "nothing" as Need,
+  /** Services that answer every other request with an error. */
+  halfFailing: [] as readonly string[],
   /** Until a database's operator promotes a replica. */
   promotionMs: 10_000,
   /** Rows younger than this are lost with their primary. */

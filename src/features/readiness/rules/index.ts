@@ -9,6 +9,7 @@ import { certificates } from "./certificates.ts";
 import { clientCertificates } from "./client-certificates.ts";
 import { clocks } from "./clocks.ts";
 import { containerRelist } from "./container-relist.ts";
+import { apiEndpoints } from "./control-plane/endpoints.ts";
 import { controlPlaneKeys } from "./control-plane/keys.ts";
 import { controlPlaneNodes } from "./control-plane/nodes.ts";
 import { controlPlaneRequests } from "./control-plane/requests.ts";
@@ -65,6 +66,7 @@ export const rules: readonly Rule[] = [
   kubeletRotation,
   kubeletServer,
   singleServer,
+  apiEndpoints,
   controlPlaneRequests,
   clocks,
   versionSkew,

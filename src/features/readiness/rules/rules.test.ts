@@ -75,6 +75,16 @@ const FAULTS: readonly (readonly [
     ],
   ],
   [
+    "an API server that only counts its peers",
+    (cluster) => {
+      cluster.settings = fakeSettings({ "endpoint-reconciler-type": "master-count" });
+    },
+    [
+      "high api-endpoints/master-count",
+      "medium control-plane-settings/apiserver/endpoint-reconciler-type",
+    ],
+  ],
+  [
     "a kube-proxy that knows one API server",
     ({ api }) => {
       api["/api/v1/namespaces/kube-system/configmaps/kube-proxy"] = {
