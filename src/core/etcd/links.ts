@@ -10,6 +10,9 @@ import { areApart, type Pair } from "./partition.ts";
 const DIAL_MS = { first: 2000, second: 5000 };
 const CONFIRM_AFTER_MS = 1000;
 
+/** "other-host": it doesn't name the host of its member's peer URL. */
+export type CertificateStatus = "ok" | "expired" | "other-host" | "unread";
+
 /** One member's reading of its link to another. Null means that it could not be read. */
 export interface PeerReading {
   readonly from: string;
@@ -18,6 +21,8 @@ export interface PeerReading {
   readonly connects: boolean | null;
   /** Whether etcd counts the other as an active peer. This can lag by minutes, either way. */
   readonly isActive: boolean | null;
+  /** Of the certificate on the peer port of `from`. Absent without TLS. */
+  readonly certificate?: CertificateStatus;
 }
 
 /** Reads each direction between these members once. Throws nothing but the signal's reason. */
@@ -45,6 +50,14 @@ export interface Links {
   readonly working: readonly Pair[];
   readonly broken: readonly BrokenLink[];
   readonly unread: readonly Pair[];
+  /** The peer certificates that are bad, or could not be read. */
+  readonly certificates: readonly PeerCertificate[];
+}
+
+export interface PeerCertificate {
+  readonly member: string;
+  readonly peerUrl: string;
+  readonly status: Exclude<CertificateStatus, "ok">;
 }
 
 /** A link counts as broken only if two readings agree. */
@@ -54,7 +67,7 @@ export async function surveyLinks(
   signal: AbortSignal,
 ): Promise<Links> {
   const peers = listPeers(view);
-  if (peers.length < 2) return { working: [], broken: [], unread: [] };
+  if (peers.length < 2) return { working: [], broken: [], unread: [], certificates: [] };
   const first = judgeReadings(await read(peers, DIAL_MS.first, signal), view);
   if (first.broken.length === 0) return first;
   await sleep(CONFIRM_AFTER_MS, signal);
@@ -63,6 +76,7 @@ export async function surveyLinks(
   const isConfirmed = ({ pair }: BrokenLink): boolean => areApart(suspected, ...pair);
   return {
     working: second.working,
+    certificates: second.certificates,
     broken: second.broken.filter(isConfirmed),
     unread: [
       ...second.unread,
@@ -77,6 +91,18 @@ export function describeBrokenLink({ pair: [one, other], blocked }: BrokenLink):
   return reverse === undefined
     ? say`etcd member ${only[0]} can't connect to the peer port of ${only[1]}`
     : say`etcd members ${one} and ${other} can't reach each other's peer port`;
+}
+
+/** Null if it could not be read. */
+export function describeBadCertificate({
+  member,
+  peerUrl,
+  status,
+}: PeerCertificate): Message | null {
+  if (status === "unread") return null;
+  return status === "expired"
+    ? say`the peer certificate of etcd member ${member} has expired`
+    : say`the peer certificate of etcd member ${member} is not valid for its address ${peerUrl}`;
 }
 
 /** A member that is down has no links to judge. */
@@ -120,6 +146,10 @@ function judgeReadings(readings: readonly PeerReading[], view: ClusterView): Lin
       .filter(({ isBroken }) => isBroken)
       .map(({ pair, blocked }) => ({ pair, blocked })),
     unread: others.filter(({ isOpen }) => !isOpen).map(({ pair }) => pair),
+    certificates: listPeers(view).flatMap(({ name: member, peerUrl }) => {
+      const status = readings.find(({ from }) => from === member)?.certificate ?? "ok";
+      return status === "ok" ? [] : [{ member, peerUrl, status }];
+    }),
   };
 }
 

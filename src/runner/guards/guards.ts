@@ -191,13 +191,7 @@ export function checkBlastRadius(
               joinClauses(
                 say`the drill takes down up to ${worst.length} of ${counted(voters.length, "voting member")}; a quorum needs ${quorum}`,
                 ...missingVotes(view),
-                ...(losesQuorum
-                  ? [
-                      playbook.guards.allowQuorumLoss
-                        ? say`the playbook allows quorum loss`
-                        : say`to lose quorum on purpose, set spec.guards.allowQuorumLoss: true`,
-                    ]
-                  : []),
+                ...(losesQuorum ? [adviseOnQuorum(playbook, alreadyDown)] : []),
               ),
             ),
           },
@@ -229,6 +223,14 @@ export function checkBlastRadius(
         ]
       : []),
   ];
+}
+
+/** While a member is down, another guard refuses the drill whatever the playbook allows. */
+function adviseOnQuorum({ guards }: Playbook, alreadyDown: readonly string[]): Message {
+  if (guards.allowQuorumLoss) return say`the playbook allows quorum loss`;
+  return alreadyDown.length > 0
+    ? say`repair etcd before you drill it`
+    : say`to lose quorum on purpose, set spec.guards.allowQuorumLoss: true`;
 }
 
 function destroysData(registry: Registry, { steps }: Plan): boolean {

@@ -99,3 +99,27 @@ test.each([
   }));
   expect(await judge(read, [stop(victim)])).toMatchObject({ ok });
 });
+
+test.each([
+  ["other-host", ["etcd peer certificates"]],
+  ["expired", ["etcd peer certificates"]],
+  ["unread", []],
+  ["ok", []],
+] as const)(
+  "a peer certificate that is %s, even if quorum may be lost",
+  async (certificate, refusing) => {
+    const readPeers = fakePeers([], (from) => (from === "m2" ? { certificate } : {}));
+    const playbook = { guards: { allowQuorumLoss: true } } as Playbook;
+    const { signal } = new AbortController();
+    const findings = await checkLinks(
+      { playbook, target: { readPeers } },
+      [[stop("m1")]],
+      THREE,
+      signal,
+    );
+    expect(findings.filter(({ ok }) => !ok).map(({ guard }) => guard)).toEqual(refusing);
+    expect(findings.some(({ detail }) => /certificate of .*m2/.test(detail))).toBe(
+      certificate !== "ok",
+    );
+  },
+);

@@ -1,7 +1,12 @@
 // Counts quorum by links: refuses a fault that leaves enough members, but not enough that reach
-// each other.
+// each other. Also refuses one from which a member could not rejoin, for a bad peer certificate.
 
-import { describeBrokenLink, type Links, surveyLinks } from "../../core/etcd/links.ts";
+import {
+  describeBadCertificate,
+  describeBrokenLink,
+  type Links,
+  surveyLinks,
+} from "../../core/etcd/links.ts";
 import { areApart } from "../../core/etcd/partition.ts";
 import { votingMembers } from "../../core/etcd/voters.ts";
 import { quorumSize } from "../../core/kube/selector.ts";
@@ -59,7 +64,21 @@ export async function checkLinks(
       ok: loss === undefined || allowQuorumLoss,
       ...recordField("detail", joinClauses(first, ...others)),
     },
+    ...checkCertificates(links),
   ];
+}
+
+/** No setting overrules this, because the undo could not bring the member back. */
+function checkCertificates({ certificates }: Links): readonly GuardFinding[] {
+  const [first, ...others] = certificates.flatMap((each) => describeBadCertificate(each) ?? []);
+  if (first === undefined) return [];
+  const detail = joinClauses(
+    first,
+    ...others,
+    say`a member that restarts or loses its connections could not rejoin`,
+    say`replace the certificate first`,
+  );
+  return [{ guard: "etcd peer certificates", ok: false, ...recordField("detail", detail) }];
 }
 
 function touchesMembers(
@@ -95,7 +114,10 @@ function describeQuorumLoss(
     : say`without ${joinNames(victims)}, no member could lead ${needed}`;
 }
 
-function describeLinks({ working, broken, unread }: Links): readonly Message[] {
+function describeLinks({ working, broken, unread, certificates }: Links): readonly Message[] {
+  const unseen = certificates
+    .filter(({ status }) => status === "unread")
+    .map(({ member }) => member);
   const names = joinNames([...new Set(unread.flat())]);
   return [
     ...broken.map(describeBrokenLink),
@@ -103,5 +125,8 @@ function describeLinks({ working, broken, unread }: Links): readonly Message[] {
       ? [say`${joinNames([...new Set(working.flat())])} reach each other's peer port`]
       : []),
     ...(unread.length > 0 ? [say`could not test every link between ${names}`] : []),
+    ...(unseen.length > 0
+      ? [say`could not read the peer certificate of ${joinNames(unseen)}`]
+      : []),
   ];
 }

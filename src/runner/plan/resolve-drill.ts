@@ -19,6 +19,7 @@ const MOMENTARY: ReadonlySet<string> = new Set([
   "changes under way",
   "etcd members",
   "etcd links",
+  "etcd peer certificates",
   "clocks",
 ]);
 

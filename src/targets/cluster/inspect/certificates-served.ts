@@ -22,7 +22,17 @@ export async function fetchServedCertificate(
 ): Promise<ServedCertificate | null> {
   const direct = await fetchFromHere(machine, port, signal);
   if (direct !== "unreachable") return direct;
-  const argv = ["openssl", "s_client", "-connect", `${machine.address}:${port}`];
+  const certificate = await fetchFromNode(machine, `${machine.address}:${port}`, signal);
+  return certificate && summarize(certificate);
+}
+
+/** The certificate that a node gets from HOST:PORT. Null without a response, or without openssl. */
+export async function fetchFromNode(
+  machine: NodeMachine,
+  address: string,
+  signal: AbortSignal,
+): Promise<X509Certificate | null> {
+  const argv = ["openssl", "s_client", "-connect", address];
   const asked = await orUnknown(
     machine.access.exec(argv, { input: "", timeoutMs: HANDSHAKE_MS * 2 }, signal),
   );
@@ -30,7 +40,7 @@ export async function fetchServedCertificate(
   const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(
     asked?.stdout ?? "",
   )?.[0];
-  return pem === undefined ? null : summarize(new X509Certificate(pem));
+  return pem === undefined ? null : new X509Certificate(pem);
 }
 
 async function fetchFromHere(

@@ -11,6 +11,7 @@ import { parseMetrics } from "../../../util/metrics/text.ts";
 import { urlHost, urlPort } from "../../../util/net/address.ts";
 import type { LocatedMember } from "../context.ts";
 import { REACH, REACH_MARGIN_MS } from "./machine-reader.ts";
+import { readPeerCertificate } from "./peer-certificate.ts";
 
 const DIAL_PEERS = `reach() (${REACH})${readScript(import.meta.url, "dial-peers.sh")}`;
 const ACTIVE_PEERS = "etcd_network_active_peers";
@@ -25,11 +26,13 @@ export function peerReader(
   return async (peers, dialMs, signal) => {
     const readings = peers.map(async (from) => {
       const member = members.find(({ name }) => name === from.name);
-      const machine = member?.machine;
-      const [dialled, active] = await Promise.all([
-        machine === undefined || nodePresence(machine) !== "inside"
-          ? null
-          : orUnknown(dialPeers(machine, peers, dialMs, signal)),
+      const machine =
+        member?.machine !== undefined && nodePresence(member.machine) === "inside"
+          ? member.machine
+          : null;
+      const [dialled, certificate, active] = await Promise.all([
+        machine && orUnknown(dialPeers(machine, peers, dialMs, signal)),
+        readPeerCertificate(machine, from.peerUrl, signal),
         member === undefined ? null : orUnknown(readActive(metrics, from, peers, signal)),
       ]);
       signal.throwIfAborted();
@@ -40,6 +43,7 @@ export function peerReader(
           to,
           connects: dialled?.get(to) ?? null,
           isActive: active?.get(to) ?? null,
+          ...(certificate !== undefined && { certificate }),
         }));
     });
     return (await Promise.all(readings)).flat();

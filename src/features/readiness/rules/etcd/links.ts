@@ -1,10 +1,14 @@
-import { describeBrokenLink } from "../../../../core/etcd/links.ts";
+import {
+  describeBadCertificate,
+  describeBrokenLink,
+  type PeerCertificate,
+} from "../../../../core/etcd/links.ts";
 import { largestFollowing } from "../../../../core/etcd/partition.ts";
 import { quorumSize } from "../../../../core/kube/selector.ts";
 import { sentence } from "../../../../text/layout.ts";
 import { joinNames } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
-import { defineRule, type RuleFinding } from "../../rule.ts";
+import { defineRule, type RuleFinding, type Unchecked } from "../../rule.ts";
 import { listVoters } from "./members.ts";
 
 export const etcdLinks = defineRule({
@@ -15,7 +19,7 @@ export const etcdLinks = defineRule({
   severity: "high",
   needs: ["etcd", "etcdLinks"],
   source: "https://etcd.io/docs/v3.6/op-guide/failures/#network-partition",
-  judge: ({ etcd, etcdLinks: { working, broken, unread } }) => {
+  judge: ({ etcd, etcdLinks: { working, broken, unread, certificates } }) => {
     const voters = listVoters(etcd);
     const pairs = broken.map(({ pair }) => pair);
     const quorum = quorumSize(voters.length);
@@ -40,6 +44,7 @@ export const etcdLinks = defineRule({
     const names = joinNames([...new Set(unread.flat())]);
     return [
       ...findings,
+      ...judgeCertificates(certificates),
       ...(unread.length > 0
         ? [
             {
@@ -53,3 +58,20 @@ export const etcdLinks = defineRule({
     ];
   },
 });
+
+function judgeCertificates(
+  certificates: readonly PeerCertificate[],
+): readonly (RuleFinding | Unchecked)[] {
+  const unread = certificates
+    .filter(({ status }) => status === "unread")
+    .map(({ member }) => member);
+  const findings = certificates.flatMap((each): readonly RuleFinding[] => {
+    const what = describeBadCertificate(each);
+    if (what === null) return [];
+    const evidence = [say`a member that restarts or loses its connections could not rejoin`];
+    const fix = say`Issue a new peer certificate for that member, with the host of its peer URL among its names.`;
+    return [{ subject: `${each.member}/certificate`, what: sentence(what), evidence, fix }];
+  });
+  const unchecked = say`could not read the peer certificate of ${joinNames(unread)}: that needs SSH, and openssl on the machine`;
+  return unread.length === 0 ? findings : [...findings, { unchecked }];
+}
