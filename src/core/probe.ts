@@ -5,6 +5,9 @@ import type { SuppliedPart } from "./planning/supplied-part.ts";
 import type { FindObstacle } from "./target/obstacles.ts";
 import type { Capability } from "./target/target.ts";
 
+/** Endpoint of a row that goes through the load balancer. */
+export const FRONT = "front";
+
 /**
  * Description and parameters of a probe type. The sampling code is in src/probes/probers, which
  * only the probe worker loads, so that `firedrill explain` need not load gRPC.

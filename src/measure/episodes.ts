@@ -40,6 +40,8 @@ export interface EpisodeQuery {
   readonly holdMs: number;
   /** Outages closer together than this are merged, even if service held between them. */
   readonly joinMs?: number;
+  /** A partial outage that is followed by less than a hold window counts as still going on. */
+  readonly partialToEnd?: boolean;
   /** See `rules` of `run.started`. */
   readonly requestTime?: boolean;
   /**
@@ -65,13 +67,25 @@ export function traceCourse(question: EpisodeQuery, reading: Reading): Course {
     joinOutages(timelines.flatMap((timeline) => outagesWithin(timeline, question, reading))),
     question,
   );
-  if (episodes.at(-1)?.toMs === null) return { episodes, ending: "open" };
+  const last = episodes.at(-1);
+  if (last?.toMs === null) return { episodes, ending: "open" };
+  if (last !== undefined && endsByChance(last, question))
+    return { episodes: [...episodes.slice(0, -1), { ...last, toMs: null }], ending: "open" };
   // Sampling stops within one interval of the runner seeing a full hold window.
   const coarsestMs = Math.max(...timelines.map(({ series }) => series.everyMs));
   const first = episodes[0];
   // An outage that began after a full healthy window needs no second window.
   const backAtMs = first?.lostAtMs === faultAtMs ? (first.toMs ?? endMs) : faultAtMs;
   return { episodes, ending: backAtMs + holdMs > endMs + coarsestMs ? "short" : "held" };
+}
+
+/** Whether requests had been failing on and off, and the last few just happened to succeed. */
+function endsByChance(
+  { fromMs, toMs }: Episode,
+  { partialToEnd, joinMs = 0, holdMs, endMs, untilMs }: EpisodeQuery,
+): boolean {
+  if (partialToEnd !== true || toMs === null || endMs === untilMs) return false;
+  return toMs - fromMs >= holdMs && endMs - toMs < Math.min(joinMs, holdMs);
 }
 
 /**

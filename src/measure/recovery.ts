@@ -266,6 +266,7 @@ export function holdQuery(
     ...(window.endsAtRollback && { endsAtRollback: true }),
     holdMs: rules.recoveredForMs,
     joinMs: hasRule(rules, "partialOutages") ? chanceMs(timelines, span, isV2) : 0,
+    partialToEnd: hasRule(rules, "partialToEnd"),
     requestTime: hasRule(rules, "requestTime"),
     noticedUntilMs: isNoticedLate ? (interventions[0]?.atMs ?? untilMs) : faultAtMs,
   };

@@ -1,5 +1,5 @@
 import { isDataLedgerProbe } from "../core/data/data-ledger.ts";
-import type { ProbeKind, ProbeSpec } from "../core/probe.ts";
+import { FRONT, type ProbeKind, type ProbeSpec } from "../core/probe.ts";
 import { isRedundancyProbe, probeTraits } from "../core/probe-traits.ts";
 import type { ProbeRow } from "../core/records/event.ts";
 import type { Connection } from "../core/target/target.ts";
@@ -12,8 +12,6 @@ export interface PlannedRow extends ProbeRow {
   readonly pace?: number;
 }
 
-/** Endpoint of a row that goes through the load balancer. */
-export const FRONT = "front";
 /** Placeholder for a row that has no endpoint. */
 export const NO_ENDPOINT = "-";
 

@@ -7,7 +7,7 @@ import { drill } from "./drill.ts";
 import { applyFake } from "./model/operations.ts";
 import { ownPlaybook } from "./results.ts";
 import type { Scenario } from "./simulate.ts";
-import { FOLLOWERS_APART, loneDns, withSettings } from "./weaknesses.ts";
+import { FOLLOWERS_APART, loneDns, STALE_UPSTREAM, withSettings } from "./weaknesses.ts";
 
 function readLead(events: readonly RunEvent[]) {
   const { outcome, verdict, findings = [] } = printedRun(events, { head: "", problem: null });
@@ -125,10 +125,57 @@ test("a silent kubelet comes before the replicas that went missing with it", asy
 
 test("controllers without a leader come before the requests that waited for them", async () => {
   const text = ownPlaybook({
-    objectives: [{ rto: "10s", probes: ["reconcile"] }, { rto: "5m", probes: ["api-read"] }],
+    objectives: [
+      { rto: "10s", probes: ["reconcile"] },
+      { rto: "5m", probes: ["api-read"] },
+    ],
     method: [{ drill: "apiserver-kill", with: { server: "apiserver-cp-1" }, hold: "90s" }],
   });
   expect(await lead("ours", { text, traits: { standbyMayLead: false } })).toMatchObject({
     causedBy: "leaders",
   });
+});
+
+test.each([
+  [
+    { onlyBackend: "apiserver-cp-1" },
+    /no request got through the API's load balancer, although apiserver-cp-2/,
+    /every API server as a backend/,
+  ],
+  [
+    { balancerCheckMs: 9000 },
+    /still sent requests to a dead server [89]\.?\d* s after/,
+    /health check on \/readyz/,
+  ],
+])("a balancer with %j is named", async (traits, what, advice) => {
+  const set = { server: "apiserver-cp-1" };
+  expect(await lead("kubernetes/apiserver-crash", { traits, set })).toMatchObject({
+    outcome: "failed",
+    causedBy: "balancer",
+    headline: expect.stringMatching(what),
+    next: { text: expect.stringMatching(advice) },
+  });
+});
+
+test("the balancer is not blamed while the other API servers fail too", async () => {
+  const text = ownPlaybook({
+    objectives: [{ rto: "1s", probes: ["api-read"] }],
+    probes: { direct: { type: "api-read", through: "servers" } },
+    method: [{ drill: "etcd-member-crash", with: { member: "leader" } }],
+  });
+  const found = await lead("ours", {
+    text,
+    withKubernetes: true,
+    traits: { electionTimeoutMs: 3000 },
+  });
+  expect([found.outcome, found.causedBy]).toEqual(["failed", undefined]);
+});
+
+test("an application that fails every other request to the end has not come back", async () => {
+  const found = await lead("workloads/node-drain", STALE_UPSTREAM);
+  expect(found).toMatchObject({ outcome: "failed", causedBy: "dependency" });
+  expect(found.headline).toMatch(
+    /demo\/cart kept failing, although it lost no pod and the pods of default\/db/,
+  );
+  expect(found.headline).not.toContain("came back");
 });

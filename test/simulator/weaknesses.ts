@@ -1,7 +1,7 @@
 // Weaknesses whose symptoms hide their cause.
 import type { Pod, Workload } from "../../src/core/kube/objects.ts";
 import { NODE_GRACE } from "../../src/core/target/settings.ts";
-import { workload } from "./model/objects.ts";
+import { addCart, workload } from "./model/objects.ts";
 import type { World } from "./model/world.ts";
 import type { Scenario } from "./simulate.ts";
 
@@ -80,4 +80,14 @@ export const HOST_PATH: Scenario = {
         volumes: [{ name: "data", hostPath: { path: "/var/notes" } }],
       },
     ),
+};
+
+/** cart keeps sending half of its requests to the address of a database pod that the drain has moved. */
+export const STALE_UPSTREAM: Scenario = {
+  set: { node: "w-2", rto: "30s" },
+  prepare: (world) => addCart(world.cluster(), "deployments"),
+  onEvent: ({ type }, { world }) => {
+    const fail = () => Object.assign(world.traits, { halfFailing: ["cart"] });
+    if (type === "step.intent") world.clock.after(5000, fail);
+  },
 };

@@ -17,7 +17,7 @@ const JUDGED_KINDS = [
   "caveat",
 ] as const;
 
-export type CauseKind = "quorum" | "leaders" | "kubelets" | "dns";
+export type CauseKind = "quorum" | "balancer" | "leaders" | "kubelets" | "dns" | "dependency";
 
 export interface Finding<Words = string> {
   readonly kind: (typeof URGENT_KINDS)[number] | (typeof JUDGED_KINDS)[number];

@@ -27,6 +27,8 @@ export type Reach = {
   readonly lost: readonly LostWorkload[];
   /** Number of further workloads that didn't fit in the journal line. */
   readonly moreLost?: number;
+  /** The team's workloads that lose any pod. Absent if there are none or too many, and up to 0.6. */
+  readonly hit?: readonly string[];
   /** No ready pod is spared, so spreading a workload would not have helped. */
   readonly isEverywhere?: true;
   /** Ids of the `workload-ready` probes whose workloads have no pod on the fault's nodes. */

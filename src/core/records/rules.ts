@@ -30,6 +30,8 @@ const SINCE = {
   deepestCause: 6,
   /** Pods that could not be read are not measured: they are neither up nor down. */
   unreadPods: 6,
+  /** A partial outage that lasts until sampling ends has not ended with its last success. */
+  partialToEnd: 6,
 } as const;
 
 export const RULES_VERSION = 6;

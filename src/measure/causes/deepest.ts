@@ -7,7 +7,9 @@ import type { Draft } from "../findings/draft.ts";
 import type { Collected } from "../fold/collect.ts";
 import { joinSentences } from "../fold/words.ts";
 import type { Evidence } from "../recovery.ts";
+import { findBadBalancer } from "./balancer.ts";
 import type { Cause, FindCauses } from "./cause.ts";
+import { findLostDependencies } from "./dependency.ts";
 import { findDnsFailures } from "./dns.ts";
 import { findLostLeaders, findSilentKubelets } from "./heartbeats.ts";
 import { findLostQuorum } from "./quorum.ts";
@@ -15,9 +17,11 @@ import { findLostQuorum } from "./quorum.ts";
 /** The deepest first: each can bring about those that follow it. */
 const CAUSES: readonly FindCauses[] = [
   findLostQuorum,
+  findBadBalancer,
   findLostLeaders,
   findSilentKubelets,
   findDnsFailures,
+  findLostDependencies,
 ];
 
 export interface Explained {

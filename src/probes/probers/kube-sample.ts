@@ -4,10 +4,10 @@
 import { setMaxListeners } from "node:events";
 import { createError, errorText } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube/client.ts";
-import { SAMPLE, type SampleCode } from "../../core/probe.ts";
+import { FRONT, SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
-import { FRONT, NO_ENDPOINT } from "../rows.ts";
+import { NO_ENDPOINT } from "../rows.ts";
 import type { SampleTime } from "./canary.ts";
 import { classifyKubeError } from "./kube-code.ts";
 import type { SampleContext } from "./prober.ts";

@@ -1,10 +1,9 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { createError } from "../../core/errors.ts";
 import { canaryNamespace } from "../../core/kube/canaries.ts";
-import { SAMPLE } from "../../core/probe.ts";
+import { FRONT, SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deferred } from "../../util/deferred.ts";
-import { FRONT } from "../rows.ts";
 import { type Counter, counterCanary, ROW_LABEL } from "./canary.ts";
 import { requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import { openLanes } from "./lanes.ts";

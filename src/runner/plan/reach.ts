@@ -92,7 +92,9 @@ function findReach(all: readonly Pod[], probes: readonly ProbeSpec[], fault: Fau
   const teamNodes = new Set(pods.filter(isTeamPod).flatMap(({ spec }) => spec?.nodeName ?? []));
   const missesTeam =
     named !== null && nodes.size > 0 && ![...nodes].some((node) => teamNodes.has(node));
+  const hit = [...new Set(pods.filter(isTeamPod).filter(isTaken).map(podOwnerName))].toSorted();
   return {
+    ...(hit.length > 0 && hit.length <= MAX_LOST && { hit }),
     ...(missesTeam && { teamElsewhere: [...teamNodes].toSorted().slice(0, MAX_WATCHED_NODES) }),
     ...(stranded.length > 0 && { stranded: stranded.slice(0, MAX_PLAN_NAMES) }),
     lost: lost.slice(0, MAX_LOST),
