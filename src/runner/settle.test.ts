@@ -153,14 +153,18 @@ test("every client is waited for unless its outage is accepted, plus nodes and w
 
 test("settling gives up after recoverWithin, reports what is missing and skips the soak", async () => {
   expect(await settle({ goodSinceMs: { writes: () => null } })).toEqual({
-    journaled: [[60_000, reports("not recovered", "60 s", '"writes"', "down")]],
+    journaled: [
+      [45_000, reports("waiting up to 15 s more", '"writes"')],
+      [60_000, reports("not recovered", "60 s", '"writes"', "down")],
+    ],
     endedMs: 60_000,
   });
   expect((await settle({ redundantFromMs: 90_000 })).journaled).toEqual([
+    [45_000, reports("waiting up to 15 s more", "m2", "not answer")],
     [60_000, "redundancyLost: member m2 does not answer"],
     [60_000, reports("not recovered", "60 s", "redundancy", "m2", "not answer")],
   ]);
-  expect(chineseNotes).toEqual(["60 s 内没有恢复：冗余：成员 m2 没有应答"]);
+  expect(chineseNotes.at(-1)).toBe("60 s 内没有恢复：冗余：成员 m2 没有应答");
 });
 
 test("the next fault waits until recoveries bound to earlier steps have held", async () => {

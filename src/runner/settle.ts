@@ -22,6 +22,8 @@ export const ABORTED_WAIT_MS = 30_000;
  * as it is.
  */
 const PROOF_WAIT_MS = 20_000;
+/** A wait for recovery that lasts this long says what it is waiting for. */
+const ANNOUNCE_AFTER_MS = 45_000;
 /** Share of stalled time from which waiting for a hold window is pointless. */
 const BUSY_SHARE = 0.2;
 
@@ -199,6 +201,7 @@ async function waitForRecovery(
     }
     return null;
   };
+  let isAnnounced = false;
   for (;;) {
     const waitingFor = options.findMissing?.() ?? missing();
     if (waitingFor === null) return true;
@@ -229,6 +232,14 @@ async function waitForRecovery(
         },
       });
       return false;
+    }
+    if (!isAnnounced && journal.nowMs() - startedMs >= ANNOUNCE_AFTER_MS) {
+      isAnnounced = true;
+      const text = say`waiting up to ${formatDuration(waitMs - ANNOUNCE_AFTER_MS)} more for a recovery: ${waitingFor}`;
+      appendIfPossible(journal, {
+        type: "note",
+        data: { kind: "evidence", ...recordField("text", text) },
+      });
     }
     await bestEffort(sleep(100, budget.signal));
   }

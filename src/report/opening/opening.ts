@@ -101,7 +101,9 @@ export function layOutOpening(opening: Opening, language: Language): Blocks {
       .split("\n").length <=
     SCREEN.lines + Math.max(0, shown.length - SCREEN.rows);
   let count = Math.min(all.length, SCREEN.lines);
-  while (count > 0 && !fits(layOut(count))) count--;
+  // The cause, or the end of the headline, is worth more than a screen that fits.
+  const minCount = cause != null || rest !== "" ? 1 : 0;
+  while (count > minCount && !fits(layOut(count))) count--;
   return layOut(count);
 }
 

@@ -16,7 +16,10 @@ const event = (
   involvedObject: object = { uid: "u" },
 ): KubeEvent => ({ metadata: { name: "e" }, reason, message, involvedObject });
 const quota = (name: string) =>
-  event("FailedCreate", "exceeded quota", { kind: "ReplicaSet", name });
+  event("FailedCreate", 'Error creating: pods "web-abc-1" is forbidden: exceeded quota', {
+    kind: "ReplicaSet",
+    name,
+  });
 const attach = event("FailedAttachVolume", "Multi-Attach error");
 
 test.each([

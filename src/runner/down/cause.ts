@@ -14,6 +14,9 @@ const MAX_QUOTE_LENGTH = 400;
 /** Every pod passes through these. */
 const STARTING = new Set(["ContainerCreating", "PodInitializing"]);
 const BLOCKS_START = /^Failed(Mount|AttachVolume|MapVolume|CreatePodSandBox)$|^NetworkNotReady$/;
+/** Kubernetes puts this before the reason, which a headline then has no room for. */
+const REFUSAL_PREAMBLE =
+  /^(\(combined from similar events\): )?(Error creating: )?pods "[^"]*" is forbidden: /;
 
 export interface Clues {
   readonly workload: Workload;
@@ -36,7 +39,7 @@ export function findCause(clues: Clues): Cause | null {
   const refusal = findRefusal(clues);
   if (refusal !== undefined)
     return {
-      text: say`Kubernetes can't create its pods: ${quote(refusal)}`,
+      text: say`Kubernetes can't create its pods: ${quote(refusal.replace(REFUSAL_PREAMBLE, ""))}`,
       webhook: /failed calling webhook "([^"]+)"/.exec(refusal)?.[1],
     };
   const unready = (clues.pods ?? []).filter((pod) => !isPodHealthy(pod));

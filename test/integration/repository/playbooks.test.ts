@@ -71,10 +71,12 @@ test("a playbook that ends by checking all nodes or workloads also checks them b
       readFileSync(join(root, file), "utf8"),
       file,
     );
-    const before = [...steadyState, ...(offered?.steadyState ?? [])].map((each) => each.assertion);
+    const before = new Set(
+      [...steadyState, ...(offered?.steadyState ?? [])].map((each) => each.assertion),
+    );
     return after.expect.some(
       ({ assertion }) =>
-        ["nodes-ready", "workloads-available"].includes(assertion) && !before.includes(assertion),
+        ["nodes-ready", "workloads-available"].includes(assertion) && !before.has(assertion),
     );
   });
   expect(blaming).toEqual([]);
