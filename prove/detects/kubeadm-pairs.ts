@@ -1,9 +1,7 @@
 // The four main drills as shipped, on a busy kubeadm cluster.
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { ON_EACH_NODE, webService } from "../../test/support/shop.ts";
 import type { Kubeadm } from "./kubeadm.ts";
+import { editApiServers, editBalancer, isEtcdLeader, readAddress } from "./machines.ts";
 import type { RealPair } from "./real-pair.ts";
 
 /** On a team's cluster, Firedrill prolongs an outage only on request. */
@@ -53,7 +51,7 @@ export const KUBEADM_PAIRS: readonly RealPair<Kubeadm>[] = [
         lab.deploy(...WEB);
         return await drill(lab.cli, lab.target);
       }
-      using _weakness = removeHealthChecks(lab);
+      using _weakness = editBalancer(lab, (config) => config.replaceAll(" check check-ssl", ""));
       return await drill(lab.cli, lab.target, LONG_HOLD);
     },
   },
@@ -67,6 +65,28 @@ export const KUBEADM_PAIRS: readonly RealPair<Kubeadm>[] = [
       if (!isWeak) lab.deploy(...WEB);
       using _weakness = isWeak ? tieProxiesTo(lab, victim) : null;
       return await drill(lab.cli, lab.target, `server=apiserver-${victim}`);
+    },
+  },
+  {
+    playbook: "kubernetes/apiserver-crash",
+    weakness: "The load balancer has only one backend",
+    source: "syself/cluster-api-provider-hetzner/issues/1595",
+    says: /no request got through the API's load balancer/,
+    run: async (lab, { isWeak, drill }) => {
+      const [victim = ""] = lab.planes;
+      const others = new RegExp(`^ *server (?!${victim} ).*`, "gm");
+      using _weakness = isWeak ? editBalancer(lab, (config) => config.replace(others, "")) : null;
+      return await drill(lab.cli, lab.target, `server=apiserver-${victim}`);
+    },
+  },
+  {
+    playbook: "kubernetes/apiserver-crash",
+    weakness: "The Service `kubernetes` keeps a dead API server, because of `master-count`",
+    source: "kubernetes/kubernetes/issues/22609",
+    says: /connections to the API failed/,
+    run: async (lab, { isWeak, drill }) => {
+      using _weakness = isWeak ? countServers(lab) : null;
+      return await drill(lab.cli, lab.target);
     },
   },
   {
@@ -88,14 +108,6 @@ function webBudget(name: string): object {
   return { apiVersion: "policy/v1", kind: "PodDisruptionBudget", metadata: { name }, spec };
 }
 
-function docker(...args: readonly string[]): string {
-  return execFileSync("docker", args, { encoding: "utf8", timeout: 180_000 }).trim();
-}
-
-function readAddress(node: string): string {
-  return docker("inspect", "-f", "{{.NetworkSettings.Networks.kind.IPAddress}}", node);
-}
-
 function tieProxiesTo({ kubectl }: Kubeadm, node: string): Disposable {
   const original = kubectl("-n kube-system get configmap kube-proxy -o jsonpath={.data}");
   const load = (data: string): void => {
@@ -114,34 +126,22 @@ function tieProxiesTo({ kubectl }: Kubeadm, node: string): Disposable {
   return { [Symbol.dispose]: () => load(original) };
 }
 
-function removeHealthChecks({ name, cli }: Kubeadm): Disposable {
-  const balancer = `${name}-external-load-balancer`;
-  const config = `${balancer}:/usr/local/etc/haproxy/haproxy.cfg`;
-  const load = (file: string): void => {
-    docker("cp", file, config);
-    docker("kill", "--signal", "HUP", balancer);
-  };
-  const original = join(cli.dir, "haproxy.cfg");
-  docker("cp", config, original);
-  load(
-    cli.file("unchecked.cfg", readFileSync(original, "utf8").replaceAll(" check check-ssl", "")),
-  );
-  return { [Symbol.dispose]: () => load(original) };
-}
-
-function tieServersToLeader({ planes, kubectl }: Kubeadm): Disposable {
-  const isLeader = (node: string): boolean =>
-    docker("exec", node, "curl", "-s", "127.0.0.1:2381/metrics").includes(
-      "\netcd_server_is_leader 1",
-    );
+function tieServersToLeader(lab: Kubeadm): Disposable {
   const useMember = (host: string): void => {
     const flag = `--etcd-servers=https://${host}:2379`;
-    const edit = `sed -i 's#--etcd-servers=.*#${flag}#' /etc/kubernetes/manifests/kube-apiserver.yaml`;
-    const wait = `until pgrep -f '^kube-apiserver.*${flag}' && curl -fsk https://127.0.0.1:6443/readyz; do sleep 1; done`;
-    for (const script of [edit, wait])
-      for (const node of planes) docker("exec", node, "sh", "-c", script);
-    kubectl("-n kube-system wait --for=condition=Ready pods --all --timeout=2m");
+    editApiServers(lab, `s#--etcd-servers=.*#${flag}#`, flag);
   };
-  useMember(readAddress(planes.find(isLeader) ?? ""));
+  useMember(readAddress(lab.planes.find(isEtcdLeader) ?? ""));
   return { [Symbol.dispose]: () => useMember("127.0.0.1") };
+}
+
+function countServers(lab: Kubeadm): Disposable {
+  const use = (type: string, count: number): void => {
+    const flags = [`--endpoint-reconciler-type=${type}`, `--apiserver-count=${count}`];
+    const added = flags.map((flag) => `\\n    - ${flag}`).join("");
+    const sed = `/--endpoint-reconciler-type/d; /--apiserver-count/d; s/^    - kube-apiserver$/&${added}/`;
+    editApiServers(lab, sed, flags.join(" "));
+  };
+  use("master-count", lab.planes.length);
+  return { [Symbol.dispose]: () => use("lease", 1) };
 }

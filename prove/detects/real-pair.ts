@@ -30,6 +30,8 @@ export async function runCli(cli: Cli, args: readonly string[]): Promise<Run> {
   const record = cli.record();
   return {
     ...record,
-    reasons: record.reasons.map((reason) => reason.replaceAll(TEMPORARY_FOLDER, "")),
+    reasons: [...record.reasons, record.verdict].map((reason) =>
+      reason.replaceAll(TEMPORARY_FOLDER, ""),
+    ),
   };
 }

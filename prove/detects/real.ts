@@ -5,11 +5,12 @@ import { resourceStack } from "../../src/util/resource-stack.ts";
 import { startPostgres } from "../../test/e2e/support/postgres.ts";
 import { whyNoMachines } from "../../test/ssh/support/lab.ts";
 import type { Result, Trial } from "../result.ts";
+import { DRAIN_PAIRS } from "./drain-pairs.ts";
 import { ETCD_PAIRS } from "./etcd-pairs.ts";
 import { KIND_PAIRS } from "./kind-pairs.ts";
 import { openKubeadm } from "./kubeadm.ts";
 import { KUBEADM_PAIRS } from "./kubeadm-pairs.ts";
-import { LINK_PAIR } from "./link-pair.ts";
+import { MEMBER_PAIRS } from "./member-pairs.ts";
 import { type Judged, printPair, type Run, summarize } from "./pair.ts";
 import { POSTGRES_PAIRS } from "./postgres-pairs.ts";
 import { type RealPair, runCli, type Turn } from "./real-pair.ts";
@@ -45,7 +46,7 @@ export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result
   await runGroup("etcd", ETCD_PAIRS, async () => null);
   await runGroup("kind", KIND_PAIRS, startShop);
   if (whyNoMachines === null || only.includes("kubeadm"))
-    await runGroup("kubeadm", [...KUBEADM_PAIRS, LINK_PAIR], openKubeadm);
+    await runGroup("kubeadm", [...KUBEADM_PAIRS, ...MEMBER_PAIRS, ...DRAIN_PAIRS], openKubeadm);
   else if (only === "") notes.push(`the pairs on kubeadm did not run: ${whyNoMachines}`);
   return summarize(all, notes);
 }

@@ -94,6 +94,13 @@ const PARTED_FOLLOWERS = trait("A firewall separates etcd's two followers", {
   brokenLinks: [["cp-2", "cp-3"]],
 });
 const NO_CHECKS = trait("The balancer has no health check", { balancerCheckMs: Infinity });
+const ONE_BACKEND: Weakness = {
+  weakness: "The balancer has only one backend",
+  weak: { set: { server: "apiserver-cp-1" }, traits: { onlyBackend: "apiserver-cp-1" } },
+};
+const STALE_ENDPOINT = trait("The Service `kubernetes` keeps a dead API server", {
+  dropEndpointMs: Infinity,
+});
 const TCP_CHECKS = trait("The balancer checks only TCP, so only new connections suffer", {
   balancerChecks: "tcp",
 });
@@ -191,6 +198,8 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
     "customers-served",
   ),
   pair("kubernetes/apiserver-crash", NO_CHECKS, BY_UNDO, "reads-through-the-front"),
+  pair("kubernetes/apiserver-crash", ONE_BACKEND, BY_UNDO, "reads-through-the-front"),
+  pair("kubernetes/apiserver-crash", STALE_ENDPOINT, /connections to the API failed/),
   pair("kubernetes/apiserver-crash", TIED_KUBELET, /No heartbeat came from w-1/),
   pair("kubernetes/apiserver-crash", TIED_PROXY, /Services were frozen on w-1/),
   pair("kubernetes/apiserver-freeze", TCP_CHECKS, NEW_CONNECTIONS, "new-connections-back"),
