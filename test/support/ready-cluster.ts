@@ -37,6 +37,8 @@ export interface ReadyCluster {
   readonly lost: string[];
   /** Directions in which one member can't connect to another. */
   readonly blocked: Pair[];
+  /** Members whose peer certificate is for another host. */
+  readonly misnamed: string[];
   quotaBytes: number;
   /** Those of cp-1. */
   readonly etcdSettings: Map<string, string>;
@@ -147,6 +149,7 @@ export function readyCluster(): ReadyCluster {
     leader: "cp-1",
     lost: [],
     blocked: [],
+    misnamed: [],
     quotaBytes: 2 ** 31,
     etcdSettings: new Map(),
     kubeletServers: new Map(PLANES.map((node) => [node, [`address-of-${node}`]])),
@@ -291,7 +294,9 @@ function readyTarget(cluster: ReadyCluster): Target {
       ...base.etcd,
       quotaBytes: async () => cluster.quotaBytes,
     },
-    readPeers: fakePeers(cluster.blocked),
+    readPeers: fakePeers(cluster.blocked, (from) =>
+      cluster.misnamed.includes(from) ? { certificate: "other-host" } : {},
+    ),
     etcdDurability: async (member) =>
       durabilityFromSettings(member === "cp-1" ? cluster.etcdSettings : new Map()),
     metrics: async (component) => scrapeMetrics(cluster, component),

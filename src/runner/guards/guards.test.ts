@@ -92,6 +92,13 @@ function judge(
 
 describe("blast radius of the whole drill", () => {
   test("one of three members may go down", () => expect(judge([step("a", ["m1"])])).toEqual([]));
+  test("while a member is down, the cure is its repair and not a setting", () => {
+    const at = view([member("m1"), member("m2"), member("m3", { running: false, answers: false })]);
+    const plan = { steps: [step("a", ["m1"])] } as unknown as Plan;
+    const playbook = { method: [], guards: {} } as unknown as Playbook;
+    const findings = checkBlastRadius(playbook, registry, plan, at);
+    expect(findings.find(({ guard }) => guard === "quorum")?.detail).toMatch(/; repair etcd[^;]*$/);
+  });
   test("two of three lose quorum", () =>
     expect(judge([step("a", ["m1", "m2"])])).toEqual(["quorum"]));
   test("two faults without an undo between them lose quorum", () =>

@@ -54,6 +54,11 @@ const FAULTS: readonly (readonly [
     ["high etcd-peer-links/cp-2/cp-3"],
   ],
   [
+    "a peer certificate for another host",
+    ({ misnamed }) => void misnamed.push("cp-2"),
+    ["high etcd-peer-links/cp-2/certificate"],
+  ],
+  [
     "one broken link among five members",
     ({ members, blocked }) => {
       members.push({ ...pick(members), name: "cp-4" }, { ...pick(members), name: "cp-5" });
