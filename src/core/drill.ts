@@ -128,6 +128,8 @@ export interface StepPlan {
   readonly podsDown?: { readonly pods: readonly string[]; readonly namespace?: string };
   /** Data that the pods it moves leave on their node. */
   readonly nodeData?: NodeData;
+  /** Services with `externalTrafficPolicy: Local` whose pods it moves off their node. */
+  readonly localServices?: readonly string[];
   /**
    * Predictions from the current state, one sentence each, such as a budget that allows no
    * disruption.

@@ -1,6 +1,6 @@
 // The default drain goes where the team's pods are, and says so if it moved none.
 import { expect, test } from "vitest";
-import type { Pod } from "../../src/core/kube/objects.ts";
+import type { Pod, Service } from "../../src/core/kube/objects.ts";
 import { proposeMovingData } from "../../src/measure/reach.ts";
 import { planDigest } from "../../src/runner/plan/digest.ts";
 import { asV1 } from "../../src/runner/plan/digest-v1.ts";
@@ -9,6 +9,7 @@ import { pod } from "../support/fake-components.ts";
 import { memoryTarget } from "../support/memory-target.ts";
 import { printedRun } from "../support/printed-run.ts";
 import { drill, listEvents } from "./drill.ts";
+import { addCart } from "./model/objects.ts";
 import { NEVER } from "./model/timers.ts";
 import { loadShipped, registry } from "./playbooks.ts";
 import { HOST_PATH } from "./weaknesses.ts";
@@ -91,3 +92,27 @@ test("data left on the node is in the plan and the result, but not in the digest
   expect([outcome, record.verdict]).toEqual(["passed", expect.stringContaining("/var/notes")]);
   expect(proposeMovingData(record)).toHaveLength(1);
 });
+
+test.each([
+  ["Local", "w-1", true],
+  ["Local", "w-2", false],
+  ["Cluster", "w-1", false],
+])(
+  "a Service with the policy %s and a pod on w-1, when %s is drained",
+  async (externalTrafficPolicy, node, isNamed) => {
+    const run = await drill("workloads/node-drain", {
+      set: { node },
+      prepare: (world) => {
+        addCart(world.cluster(), "deployments");
+        for (const { metadata, spec = {} } of world.cluster().kube.all<Service>("services"))
+          if (metadata.name === "cart") Object.assign(spec, { externalTrafficPolicy });
+      },
+    });
+    const { findings = [] } = printedRun(run.events, { head: "", problem: null });
+    const notes = listEvents(run, "plan.resolved")[0]?.plan.steps[0]?.notes ?? [];
+    expect([
+      findings.some(({ what }) => what.includes("traffic from outside to demo/cart")),
+      notes.some((note) => note.includes("port of Service demo/cart")),
+    ]).toEqual([isNamed, isNamed]);
+  },
+);

@@ -2,10 +2,12 @@
 // a second during a drill, so it makes one small request per server, reads two leases and lists
 // nothing.
 
+import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient, LeaseView } from "../../core/kube/client.ts";
 import { FIND_LEASES, findLeaderLeases, USUAL_LEASES } from "../../core/kube/leader-leases.ts";
 import type { Lease } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
+import type { Text } from "../../text/say.ts";
 import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 
@@ -48,6 +50,8 @@ export interface StatusOptions {
 export interface ControlPlaneStatus {
   /** Keyed by API server name. */
   readonly ready: ReadonlyMap<string, boolean>;
+  /** Why an API server that answers can't be used, such as a certificate for another name. */
+  readonly refusals?: ReadonlyMap<string, Text>;
   /** Empty when no API server is ready. */
   readonly leases: readonly LeaseView[];
 }
@@ -57,10 +61,12 @@ export async function readControlPlaneStatus(
   { kube, servers, holders }: StatusOptions,
   signal: AbortSignal,
 ): Promise<ControlPlaneStatus> {
-  const asked = servers.map(async ({ name, up }) => ({
-    name,
-    ready: (await up) && (await isReady(kube, name, signal)),
-  }));
+  const asked = servers.map(
+    async ({ name, up }): Promise<Readiness & { readonly name: string }> => ({
+      name,
+      ...((await up) ? await askIfReady(kube, name, signal) : { ready: false }),
+    }),
+  );
   // Read the leases through the first ready server, so that an unresponsive one cannot push the
   // read past its deadline.
   const first = Promise.any(
@@ -75,17 +81,37 @@ export async function readControlPlaneStatus(
       () => [],
     ),
   ]);
-  return { ready: new Map(answers.map(({ name, ready }) => [name, ready])), leases };
+  const refusals = new Map(
+    answers.flatMap(({ name, refusal }) =>
+      refusal === undefined ? [] : [[name, refusal] as const],
+    ),
+  );
+  return {
+    ready: new Map(answers.map(({ name, ready }) => [name, ready])),
+    ...(refusals.size > 0 && { refusals }),
+    leases,
+  };
 }
 
-async function isReady(kube: KubeClient, server: string, signal: AbortSignal): Promise<boolean> {
+interface Readiness {
+  readonly ready: boolean;
+  readonly refusal?: Text;
+}
+
+async function askIfReady(
+  kube: KubeClient,
+  server: string,
+  signal: AbortSignal,
+): Promise<Readiness> {
   try {
     const { status } = await kube.raw("/readyz", { server, deadlineMs: READY_DEADLINE_MS }, signal);
-    return status === 200;
-  } catch {
+    return { ready: status === 200 };
+  } catch (error) {
     // An unresponsive server is reported as not ready.
     signal.throwIfAborted();
-    return false;
+    return error instanceof FiredrillError && error.code === "KUBE_UNAUTHORIZED"
+      ? { ready: false, refusal: error.said }
+      : { ready: false };
   }
 }
 

@@ -1,4 +1,5 @@
 // The view of Kubernetes for drills and assertions: control plane processes and an API client.
+import type { Text } from "../../text/say.ts";
 import type { Canaries } from "./canary-spec.ts";
 import type { KubeObject, KubeResource } from "./objects.ts";
 import type { KubeAccess } from "./permission.ts";
@@ -26,6 +27,8 @@ export interface KubeComponentView {
   readonly url: string | null;
   /** Whether an API server's /readyz returned ok in time; null for other roles. */
   readonly ready: boolean | null;
+  /** Why an API server that answers can't be used, such as a certificate for another name. */
+  readonly refusal?: Text;
   /** The etcd members that an API server is configured with. */
   readonly etcd: readonly string[];
   /** The nodes that a kubelet sends heartbeats for. */

@@ -315,6 +315,7 @@ export interface Service extends KubeObject {
     readonly publishNotReadyAddresses?: boolean;
     readonly sessionAffinity?: string;
     readonly internalTrafficPolicy?: string;
+    readonly externalTrafficPolicy?: string;
     readonly trafficDistribution?: string;
     readonly healthCheckNodePort?: number;
     readonly externalIPs?: readonly string[];

@@ -43,6 +43,8 @@ export type Reach = {
   readonly isUnread?: true;
   /** Set if a drain moves pods that write to their node's disk. From 0.7 on. */
   readonly nodeData?: NodeData;
+  /** Services that stop answering on the drained node's own address. From 0.7 on. */
+  readonly localServices?: readonly string[];
 };
 
 const OWN_LABEL_PREFIX = RUN_LABEL.slice(0, RUN_LABEL.indexOf("/") + 1);

@@ -136,6 +136,7 @@ export const nodeDrain = defineDrill({
       staying = [],
       bound = [],
       nodeData,
+      localServices,
     },
     params,
   ) => {
@@ -168,6 +169,7 @@ export const nodeDrain = defineDrill({
       nodesDown: [node],
       podsDown: { pods: unguarded },
       ...(nodeData && { nodeData }),
+      ...(localServices && { localServices }),
       notes: [
         ...budgets.map(({ says }) => says),
         ...losses,

@@ -8,6 +8,7 @@ import { podLosses } from "../shared/kube/pod-losses.ts";
 import { findBoundPods } from "./bound-pods.ts";
 import { findUnguarded, forecast } from "./budgets.ts";
 import { chooseNode } from "./choose.ts";
+import { findLocalServices } from "./local-services.ts";
 import { findNodeData } from "./node-data.ts";
 import { findSparedPods, findWaitingPods } from "./staying-pods.ts";
 
@@ -60,6 +61,7 @@ export async function prepareDrain(context: ReadContext, params: DrainParams) {
     { node: name, pods: evict, ignoresClaims: isStandIn },
     signal,
   );
+  const localServices = isStandIn ? [] : await findLocalServices(kube, evict, signal);
   return {
     node: name,
     cordonedBefore,
@@ -73,6 +75,7 @@ export async function prepareDrain(context: ReadContext, params: DrainParams) {
       bound: evict.map(objectName).filter((pod) => bound.includes(pod)),
     }),
     ...(nodeData && { nodeData }),
+    ...(localServices.length > 0 && { localServices }),
     stranded,
     unguarded: findUnguarded(evict, enforced),
     losses: podLosses(evict),

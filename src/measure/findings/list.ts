@@ -4,6 +4,7 @@ import { type Finding, rankFindings } from "../../core/records/finding.ts";
 import { describeLeftData, NODE_DATA_ADVICE } from "../../core/records/node-data.ts";
 import type { ObjectiveResult, StepResult } from "../../core/records/record.ts";
 import { sentence } from "../../text/layout.ts";
+import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { type Explained, explainDrafts } from "../causes/deepest.ts";
@@ -51,6 +52,7 @@ export function listRunFindings(run: JudgedRun): RunFindings {
     ...goodNews(run),
     ...podRouteDrafts(run),
     ...nodeDataDrafts(run),
+    ...localServiceDrafts(run),
     ...dnsDrafts(run),
     ...shortHoldDrafts(run),
     ...undecidedPathDrafts(run),
@@ -166,6 +168,19 @@ function nodeDataDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {
       isAlwaysShown: true,
       advice: NODE_DATA_ADVICE,
     }));
+}
+
+/** The probing pod uses a Service's own address, which the policy doesn't affect. */
+function localServiceDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {
+  return evidence.windows.flatMap((window): readonly Draft[] => {
+    const services = findReach(collected, window)?.localServices;
+    if (services === undefined) return [];
+    const what = say`Not measured: traffic from outside to ${joinNames(services)}. With externalTrafficPolicy Local, ${joinNames(window.victims)} stopped answering it when the pods left.`;
+    const advice = say`Check that whatever sends that traffic drops a node without a pod, or set externalTrafficPolicy to Cluster.`;
+    return [
+      { kind: "caveat", subject: say`Note`, what, verdict: null, isAlwaysShown: true, advice },
+    ];
+  });
 }
 
 function dnsDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {

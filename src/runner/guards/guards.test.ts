@@ -200,6 +200,18 @@ describe("API servers", () => {
       detail: expect.stringContaining("even before the drill"),
     });
   });
+  test.each([
+    [{ refusal: "its certificate is for another name" }, /^its certificate.* without apiserver-2,/],
+    [{}, /not ready already: apiserver-2; see why/],
+  ])("the only spare server is down: %j", (why, detail) => {
+    const playbook = { method: [], guards: {} } as unknown as Playbook;
+    const plan = { steps: [kill("a", ["apiserver-1"])] } as unknown as Plan;
+    const at = kube(server(1), server(2, { ready: false, ...why }));
+    expect(checkBlastRadius(playbook, registry, plan, at)[0]).toMatchObject({
+      ok: false,
+      detail: expect.stringMatching(detail),
+    });
+  });
   test("overlapping steps add up, and an unready server counts as down", () => {
     expect(
       judge([kill("a", ["apiserver-1"]), kill("b", ["apiserver-2", "apiserver-3"])], {}, all),

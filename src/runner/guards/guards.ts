@@ -2,7 +2,7 @@
 
 import { createError } from "../../core/errors.ts";
 import { missingVotes, votingMembers } from "../../core/etcd/voters.ts";
-import { isComponentUp } from "../../core/kube/client.ts";
+import { isComponentUp, type KubeComponentView } from "../../core/kube/client.ts";
 import { quorumSize } from "../../core/kube/selector.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Danger } from "../../core/planning/danger.ts";
@@ -12,7 +12,7 @@ import { describeLack } from "../../core/target/need.ts";
 import { onlyRestoresCopies, requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import { CAPABILITIES, type Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { joinTexts } from "../../text/lists.ts";
+import { joinNames, joinTexts } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { requireDrill } from "../plan/bind-step.ts";
@@ -266,7 +266,8 @@ function checkApiServers(
 ): readonly GuardFinding[] {
   const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver");
   const names = servers.map(({ name }) => name);
-  const alreadyDown = servers.filter((server) => !isComponentUp(server)).map(({ name }) => name);
+  const down = servers.filter((server) => !isComponentUp(server));
+  const alreadyDown = down.map(({ name }) => name);
   const worst = worstDown(plan, names, alreadyDown);
   if (worst.length === 0) return [];
   const allowed = playbook.guards.allowApiOutage;
@@ -282,6 +283,8 @@ function checkApiServers(
       },
     ];
   const none = worst.length === names.length;
+  if (none && !allowed && worstDown(plan, names, []).length < names.length)
+    return [{ guard: "apiServers", ok: false, ...recordField("detail", describeNoSpare(down)) }];
   return [
     {
       guard: "apiServers",
@@ -301,6 +304,14 @@ function checkApiServers(
       ),
     },
   ];
+}
+
+function describeNoSpare(down: readonly KubeComponentView[]): Message {
+  const names = joinNames(down.map(({ name }) => name));
+  const refusal = down.find((each) => each.refusal !== undefined)?.refusal;
+  return refusal === undefined
+    ? say`the drill would leave no API server, because of those that are not ready already: ${names}; see why: firedrill status`
+    : say`${refusal}; without ${names}, the drill would leave no API server; repair that first`;
 }
 
 /** Checks that the operations have all they need, and reports everything missing at once. */

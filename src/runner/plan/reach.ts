@@ -31,7 +31,13 @@ const LIST_WITHIN_MS = 15_000;
 
 type Fault = Pick<
   StepPlan,
-  "membersDown" | "componentsDown" | "nodesDown" | "nodesState" | "podsDown" | "nodeData"
+  | "membersDown"
+  | "componentsDown"
+  | "nodesDown"
+  | "nodesState"
+  | "podsDown"
+  | "nodeData"
+  | "localServices"
 >;
 
 /** Undefined where the step takes no pods. */
@@ -44,7 +50,8 @@ export async function readReach(
   const takesNodes = fault.nodesState !== undefined && (fault.nodesDown ?? []).length > 0;
   if (kube === null || (!takesNodes && fault.podsDown === undefined)) return undefined;
   const { namespace } = fault.podsDown ?? {};
-  const left = fault.nodeData && { nodeData: fault.nodeData };
+  const { nodeData, localServices } = fault;
+  const left = { ...(nodeData && { nodeData }), ...(localServices && { localServices }) };
   try {
     const query = {
       cached: true,
@@ -131,7 +138,15 @@ function findLost(pods: readonly Pod[], isTaken: (pod: Pod) => boolean): readonl
 /** Describes the reach as notes for a plan. */
 export function describeReach(reach: Reach | undefined): readonly string[] {
   if (reach === undefined) return [];
-  const left = reach.nodeData === undefined ? [] : describeNodeData(reach.nodeData);
+  const left = [
+    ...(reach.nodeData === undefined ? [] : describeNodeData(reach.nodeData)),
+    ...(reach.localServices ?? [])
+      .slice(0, MAX_PLAN_NAMES)
+      .map(
+        (name) =>
+          `CLOSES the node's port of Service ${name}, which has externalTrafficPolicy Local`,
+      ),
+  ];
   if (reach.isUnread === true)
     return ["could not list pods, so the workloads that this hits are unknown", ...left];
   const { lost, moreLost = 0, missedProbes = [], watchedNodes = [], teamElsewhere } = reach;

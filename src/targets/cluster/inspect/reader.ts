@@ -196,7 +196,7 @@ export function buildView(
 function kubeView(
   machines: readonly MachineState[],
   members: readonly LocatedMember[],
-  { ready, leases }: ControlPlaneStatus,
+  { ready, refusals, leases }: ControlPlaneStatus,
 ): KubeView {
   const fronts = machines.some(({ machine }) => machine.controlPlane)
     ? []
@@ -210,9 +210,11 @@ function kubeView(
       const isServer = role === "apiserver";
       const reply = ready.get(name) === true;
       const process = named(name, processOn(seen, role), isServer && reply);
+      const refusal = refusals?.get(name);
       return {
         ...process,
         role,
+        ...(refusal !== undefined && { refusal }),
         // Restart counts are in the API's pod status, which this read doesn't fetch.
         restarts: null,
         url: isServer ? apiUrl(seen.machine) : null,

@@ -24,6 +24,7 @@ import {
   type OperationNames,
 } from "../family.ts";
 import { etcdTurns, servesPeers } from "./etcd-turns.ts";
+import { needsStartFiles } from "./needs-files.ts";
 import { pauseProcess, resumeProcess } from "./pause.ts";
 import { heldResidue, stalledResidue } from "./residue.ts";
 import { startEdited } from "./start-edited.ts";
@@ -55,7 +56,11 @@ export function processFamily(
   const stop: ClusterEntry<OpOf<"member.stop" | "component.stop">> = {
     perform: (op, signal) => findKeeper(op).stop(op.how, context, signal),
     describe: (op) => findKeeper(op).describeStop(op.how),
-    needs: faultNeeds,
+    // A kubelet may name a bootstrap kubeconfig that it no longer needs.
+    needs: (op) => [
+      ...faultNeeds(op),
+      ...(findKeeper(op).role === "kubelet" ? [] : [needsStartFiles(findKeeper(op), context)]),
+    ],
     undoTimer: (op) => {
       const argv = findKeeper(op).undoTimer.stop(op.how);
       return argv === null ? null : { calls: [call(op, argv)], ordered: true };

@@ -1,0 +1,28 @@
+// Finds the Services that stop answering on a drained node's own address.
+
+import type { KubeClient } from "../../core/kube/client.ts";
+import { objectName, type Pod, type Service, selectorMatches } from "../../core/kube/objects.ts";
+import { retryRead } from "../../core/patient-read.ts";
+import { orUnknown } from "../../util/attempt.ts";
+import { LIST_WITHIN_MS } from "../shared/kube/kube.ts";
+
+/** Empty if Services can't be read, which never stops the drain. */
+export async function findLocalServices(
+  kube: KubeClient,
+  evicted: readonly Pod[],
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const list = () =>
+    kube.list<Service>("services", { cached: true, deadlineMs: LIST_WITHIN_MS }, signal);
+  const services = await orUnknown(retryRead(list, signal));
+  const losesPod = ({ metadata, spec }: Service): boolean =>
+    spec?.selector !== undefined &&
+    evicted.some(
+      (pod) =>
+        pod.metadata.namespace === metadata.namespace &&
+        selectorMatches({ matchLabels: spec.selector ?? {} }, pod.metadata.labels),
+    );
+  return (services?.items ?? [])
+    .filter((service) => service.spec?.externalTrafficPolicy === "Local" && losesPod(service))
+    .map(objectName);
+}

@@ -1,0 +1,38 @@
+import { queryNode } from "../../../../nodes/access/run-script.ts";
+import { type Component, filterByRole } from "../../../../nodes/layouts/processes.ts";
+import type { NeedCheck } from "../../../../operations/need-checks.ts";
+import { readScript } from "../../../../system/read-script.ts";
+import { joinNames } from "../../../../text/lists.ts";
+import { say } from "../../../../text/say.ts";
+import type { ClusterContext } from "../../context.ts";
+
+const PRINT_MISSING = readScript(import.meta.url, "missing-files.sh");
+
+/**
+ * Requires the files that a running process's flags name. It read them when it started, so it runs
+ * on without them, but no undo could start it again.
+ */
+export function needsStartFiles(
+  component: Component,
+  context: Pick<ClusterContext, "scan">,
+): NeedCheck {
+  const { machine, role } = component;
+  return {
+    on: machine.name,
+    what: say`the files that ${role}'s flags name`,
+    purpose: say`start it again`,
+    find: async (signal) => {
+      const newest = filterByRole(component, await context.scan(machine, signal)).at(-1);
+      if (newest === undefined) return { ok: true, found: say`none` };
+      const { stdout } = await queryNode(machine, PRINT_MISSING, [String(newest.pid)], {}, signal);
+      const missing = stdout.split("\n").filter((line) => line !== "");
+      return missing.length === 0
+        ? { ok: true, found: "found" }
+        : {
+            ok: false,
+            found: say`missing ${joinNames(missing)}`,
+            cure: say`add the missing files, or correct the flags`,
+          };
+    },
+  };
+}
