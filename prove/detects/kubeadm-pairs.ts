@@ -1,7 +1,7 @@
 // The four main drills as shipped, on a busy kubeadm cluster.
 import { ON_EACH_NODE, webService } from "../../test/support/shop.ts";
 import type { Kubeadm } from "./kubeadm.ts";
-import { editApiServers, editBalancer, isEtcdLeader, readAddress } from "./machines.ts";
+import { docker, editApiServers, editBalancer, isEtcdLeader, readAddress } from "./machines.ts";
 import type { RealPair } from "./real-pair.ts";
 
 /** On a team's cluster, Firedrill prolongs an outage only on request. */
@@ -90,6 +90,18 @@ export const KUBEADM_PAIRS: readonly RealPair<Kubeadm>[] = [
     },
   },
   {
+    playbook: "kubernetes/apiserver-crash",
+    weakness: "A key file that the API server reads at its start is gone",
+    source: "giantswarm/k8scloudconfig/issues/70",
+    isRefused: true,
+    says: /missing \S+sa\.pub/,
+    run: async (lab, { isWeak, drill }) => {
+      const [victim = ""] = lab.planes;
+      using _weakness = isWeak ? hideFile(victim, "/etc/kubernetes/pki/sa.pub") : null;
+      return await drill(lab.cli, lab.target, `server=apiserver-${victim}`);
+    },
+  },
+  {
     playbook: "etcd/leader-stop",
     weakness: "All API servers depend on one member: here by their flag, in the source by a bug",
     source: "kubernetes/kubernetes/issues/72102",
@@ -144,4 +156,9 @@ function countServers(lab: Kubeadm): Disposable {
   };
   use("master-count", lab.planes.length);
   return { [Symbol.dispose]: () => use("lease", 1) };
+}
+
+function hideFile(node: string, file: string): Disposable {
+  docker("exec", node, "mv", file, `${file}.hidden`);
+  return { [Symbol.dispose]: () => void docker("exec", node, "mv", `${file}.hidden`, file) };
 }

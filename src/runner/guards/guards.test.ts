@@ -6,7 +6,13 @@ import type { Playbook } from "../../core/playbook.ts";
 import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { drills } from "../../drills/index.ts";
 import { measureImpact } from "../plan/measure-impact.ts";
-import { checkBlastRadius, checkCapabilities, refuse, versionFits } from "./guards.ts";
+import {
+  checkBlastRadius,
+  checkCapabilities,
+  checkRequires,
+  refuse,
+  versionFits,
+} from "./guards.ts";
 
 const registry = { drills, assertions: [], probes: [] };
 
@@ -310,4 +316,18 @@ test("quorum is counted over etcd's member list", () => {
   expect(
     judge(crash, {}, view([member("m1"), member("m2"), member("m3", { unlisted: true })])),
   ).toEqual(["quorum"]);
+});
+
+test("a learner is named when there are too few voting members", () => {
+  const requires = {
+    members: { op: ">=", count: 3 },
+    etcdVersion: null,
+    apiServers: null,
+    nodes: null,
+  };
+  const at = view([member("m1"), member("m2"), member("m3", { learner: true })]);
+  expect(checkRequires({ requires } as unknown as Playbook, at, undefined, 0)[0]).toMatchObject({
+    ok: false,
+    detail: expect.stringContaining("learners don't vote: m3"),
+  });
 });

@@ -92,12 +92,16 @@ export function checkRequires(
   const { members, etcdVersion: wanted } = playbook.requires;
   if (members !== null) {
     const voters = votingMembers(view).all.length;
+    const learners = [...view.members, ...(view.strays ?? [])].filter(({ learner }) => learner);
+    const count = say`${counted(voters, "voting member")}, ${ruleText(members)} required`;
     findings.push({
       guard: "requires.etcd.members",
       ok: members.op === "=" ? voters === members.count : voters >= members.count,
       ...recordField(
         "detail",
-        say`${counted(voters, "voting member")}, ${ruleText(members)} required`,
+        learners.length === 0
+          ? count
+          : say`${count} (learners don't vote: ${joinNames(learners.map(({ name }) => name))})`,
       ),
     });
   }

@@ -81,6 +81,22 @@ export const disruptionBudgets = defineRule({
         },
       ];
     });
-    return [...blocking, ...overlapping];
+    // A budget for a workload that is scaled to zero also selects nothing, so this is only a hint.
+    const exposed = new Set(
+      pods
+        .filter((pod) => covering(pod).length === 0 && !staysOnNode(pod))
+        .map(({ namespace }) => namespace),
+    );
+    const idle = budgets
+      .filter((budget) => !coveredBy.has(budget) && exposed.has(budget.metadata.namespace ?? ""))
+      .map(
+        (budget): RuleFinding => ({
+          subject: `${objectName(budget)}/selector`,
+          severity: "low",
+          what: say`${objectName(budget)} selects no pod, so it protects nothing during a drain.`,
+          fix: say`Compare its selector with the labels of the pods that it should protect.`,
+        }),
+      );
+    return [...blocking, ...overlapping, ...idle];
   },
 });

@@ -220,6 +220,11 @@ const FAULTS: readonly (readonly [
     ["medium disruption-budgets/shop/cart"],
   ],
   [
+    "a budget that selects no pod",
+    ({ api }) => void (api[BUDGETS][0].spec.selector = { matchLabels: { app: "renamed" } }),
+    ["low disruption-budgets/shop/cart/selector"],
+  ],
+  [
     "two budgets for one pod",
     ({ api }) =>
       void api[BUDGETS].push({ ...api[BUDGETS][0], metadata: { namespace: "shop", name: "all" } }),
