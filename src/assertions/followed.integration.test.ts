@@ -80,6 +80,17 @@ test("pdb-respected passes when healthy pods are exactly at the budget", async (
   });
 });
 
+test("pdb-respected says that a budget without pods protected nothing", async () => {
+  const kube = fakeKube();
+  kube.put("poddisruptionbudgets", {
+    metadata: { name: "web", namespace: "demo", generation: 1 },
+    spec: { selector: { matchLabels: { app: "renamed" } }, maxUnavailable: 1 },
+    status: { observedGeneration: 9, expectedPods: 0 },
+  } as KubeObject);
+  await using following = await follow(kube, "pdb-respected");
+  expect((await check(kube, "pdb-respected", following)).observed).toContain("selects no pod");
+});
+
 test("pdb-respected reports a dip that is already over, with its pods", async () => {
   const kube = sixPods();
   await using following = await follow(kube, "pdb-respected");

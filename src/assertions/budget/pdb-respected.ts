@@ -188,6 +188,7 @@ function judge(
 
 function describeBudget(seen: BudgetSeen): Message {
   const { budget, healthy, expected, needed } = seen;
+  if (expected === 0 && needed === 0) return say`${budget} selects no pod, so it protected nothing`;
   if (healthy >= needed)
     return say`${budget}: at least ${healthy} of ${expected} pods were healthy throughout (${needed} needed)`;
   const more = seen.goneCount - seen.gone.length;

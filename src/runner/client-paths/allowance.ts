@@ -26,7 +26,7 @@ export const AFTER_UNDO_MS = 90_000;
  */
 export const MAX_HOLD_MS = { unknown: 35_000, broken: 60_000 } as const;
 
-/** How long a path may be broken on a healthy cluster, whatever the fault. */
+/** The time for which a path may be broken on a healthy cluster, whatever the fault. */
 export function minAllowedMs(path: ClientPath): number {
   return path === "api" ? DROP_ENDPOINT_MS : RECONNECT_MS;
 }

@@ -107,7 +107,7 @@ export function summarizeChecks(
   };
 }
 
-/** A node that follows no Service also keeps a dead API server, which is no second finding. */
+/** Whether the API path is broken only because its node's routes are frozen. */
 function followsFromRoute({ path, node, state }: PathCheck, all: readonly PathCheck[]): boolean {
   return (
     path === "api" &&
