@@ -164,7 +164,10 @@ test("settling gives up after recoverWithin, reports what is missing and skips t
     [60_000, "redundancyLost: member m2 does not answer"],
     [60_000, reports("not recovered", "60 s", "redundancy", "m2", "not answer")],
   ]);
-  expect(chineseNotes.at(-1)).toBe("60 s 内没有恢复：冗余：成员 m2 没有应答");
+  expect(chineseNotes).toEqual([
+    "最多再等待 15 s 直到恢复：冗余：成员 m2 没有应答",
+    "60 s 内没有恢复：冗余：成员 m2 没有应答",
+  ]);
 });
 
 test("the next fault waits until recoveries bound to earlier steps have held", async () => {

@@ -145,6 +145,15 @@ test.each<[Partial<Traits>, RegExp]>([
   expect(run.summary).toContain("Not checked: ");
 });
 
+test("routes that were frozen beforehand are not checked, but their node's pods lose the API", async () => {
+  const run = await drill(CRASH, { ...REAL, set, traits: { stuckWatchers: ["w-1"] } });
+  expect(listSkipped(run)).toEqual([
+    expect.stringMatching(/^Service routes on w-1, which didn't work before/),
+  ]);
+  expect(run.outcome).toBe("failed");
+  expect(run.summary).toMatch(/^Some of the pods' connections to the API failed on w-1 /);
+});
+
 test("an older role runs the drill without the check", async () => {
   const refused = async (accesses: readonly KubeAccess[]) =>
     accesses.filter(({ on, verb }) => on === "services" && verb === "create");

@@ -1,7 +1,8 @@
 // Finds the Services that stop answering on a drained node's own address.
 
+import { selects } from "../../core/application/workloads.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { objectName, type Pod, type Service, selectorMatches } from "../../core/kube/objects.ts";
+import { objectName, type Pod, type Service } from "../../core/kube/objects.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { LIST_WITHIN_MS } from "../shared/kube/kube.ts";
@@ -15,13 +16,7 @@ export async function findLocalServices(
   const list = () =>
     kube.list<Service>("services", { cached: true, deadlineMs: LIST_WITHIN_MS }, signal);
   const services = await orUnknown(retryRead(list, signal));
-  const losesPod = ({ metadata, spec }: Service): boolean =>
-    spec?.selector !== undefined &&
-    evicted.some(
-      (pod) =>
-        pod.metadata.namespace === metadata.namespace &&
-        selectorMatches({ matchLabels: spec.selector ?? {} }, pod.metadata.labels),
-    );
+  const losesPod = (service: Service): boolean => evicted.some((pod) => selects(service, pod));
   return (services?.items ?? [])
     .filter((service) => service.spec?.externalTrafficPolicy === "Local" && losesPod(service))
     .map(objectName);
