@@ -20,6 +20,13 @@ const quota = (name: string) =>
     kind: "ReplicaSet",
     name,
   });
+const oomKilled = { terminated: { exitCode: 137, reason: "OOMKilled", message: "secret" } };
+const container = (status: object) =>
+  pod({ phase: "Running", containerStatuses: [{ name: "app", ready: false, ...status }] });
+const initializing = (...initContainerStatuses: object[]) =>
+  pod({ phase: "Pending", initContainerStatuses });
+const running = { running: {} };
+const gated = { type: "Ready", reason: "ReadinessGatesNotReady", message: "no lb.example/ready" };
 const attach = event("FailedAttachVolume", "Multi-Attach error");
 
 test.each([
@@ -29,10 +36,53 @@ test.each([
   ["no room", [pod({}, {})], [event("FailedScheduling", "Insufficient cpu")], "Insufficient cpu"],
   ["an image", [waiting("ImagePullBackOff")], [attach], "can't get its image"],
   ["a crash", [waiting("CrashLoopBackOff")], [], "CrashLoopBackOff"],
+  ["an exit", [container({ state: oomKilled })], [], '"app" of pod web-1 ended with exit code 137'],
+  [
+    "an exit before a back-off",
+    [container({ state: { waiting: { reason: "CrashLoopBackOff" } }, lastState: oomKilled })],
+    [],
+    "137 (OOMKilled)",
+  ],
+  ["an earlier exit", [container({ state: running, lastState: oomKilled })], [], null],
+  [
+    "an init container, after one that is done and a sidecar",
+    [
+      initializing(
+        { name: "done", ready: true, state: { terminated: { exitCode: 0 } } },
+        { name: "sidecar", ready: false, state: running },
+        { name: "wait-for-db", ready: false, state: running },
+      ),
+    ],
+    [],
+    'init container "wait-for-db"',
+  ],
+  [
+    "a sidecar that is up",
+    [initializing({ name: "proxy", ready: true, state: running })],
+    [],
+    null,
+  ],
+  ["another scheduler", [pod({}, { schedulerName: "stork" })], [], 'scheduler "stork"'],
+  ["the default scheduler", [pod({}, { schedulerName: "default-scheduler" })], [], null],
+  [
+    "a readiness gate, after a probe that failed at the start",
+    [pod({ phase: "Running", conditions: [gated] })],
+    [event("Unhealthy", "503")],
+    "readiness gate: no lb.example/ready",
+  ],
   ["a volume", [waiting("ContainerCreating")], [attach], "Multi-Attach"],
   ["a volume that is attached by now", [pod({ phase: "Running" })], [attach], null],
   ["a probe", [pod({ phase: "Running" })], [event("Unhealthy", "503")], "health check: 503"],
 ])("%s", (_name, pods, events, expected) => {
   const cause = findCause({ workload: { metadata: { name: "web" } }, wanted: 1, pods, events });
   expect(cause && messageText(cause.text)).toEqual(expected && expect.stringContaining(expected));
+});
+
+test("a pod that its kubelet rejected explains the shortage", () => {
+  const failed = [pod({ phase: "Failed", reason: "SysctlForbidden", message: "not allowlisted" })];
+  const workload = { metadata: { name: "web" } };
+  const cause = findCause({ workload, wanted: 1, pods: [], failed, events: [] });
+  expect(cause && messageText(cause.text)).toBe(
+    "the kubelet of n ended pod web-1: SysctlForbidden: not allowlisted",
+  );
 });

@@ -3,13 +3,21 @@
 import { cutAtWord } from "../../text/cut-at-word.ts";
 import { say, type Text } from "../../text/say.ts";
 import { redact } from "../../util/redact.ts";
+import { isBackingOff } from "./containers/crash-loop.ts";
 import { isImageFailure } from "./containers/image-failure.ts";
-import { findCondition, type KubeEvent, type Pod, type Workload } from "./objects.ts";
+import {
+  type ContainerStatus,
+  findCondition,
+  type KubeEvent,
+  type Pod,
+  type Workload,
+} from "./objects.ts";
 import { stripTemplateHash } from "./pod-owner.ts";
 import { isPodHealthy, listContainerStatuses } from "./pod-status.ts";
 import { findUnreachableWebhook } from "./webhook-errors.ts";
 
 const MAX_QUOTE_LENGTH = 400;
+const DEFAULT_SCHEDULER = "default-scheduler";
 /** Every pod passes through these. */
 const STARTING = new Set(["ContainerCreating", "PodInitializing"]);
 const BLOCKS_START = /^Failed(Mount|AttachVolume|MapVolume|CreatePodSandBox)$|^NetworkNotReady$/;
@@ -26,6 +34,8 @@ export interface Clues {
   readonly wanted: number;
   /** Its pods that have not ended; null if they could not be read. */
   readonly pods: readonly Pod[] | null;
+  /** Its pods that were created during the run, and have failed. */
+  readonly failed?: readonly Pod[] | undefined;
   /** Warnings in its namespace since the run began, newest first. */
   readonly events: readonly KubeEvent[];
 }
@@ -48,8 +58,17 @@ export function findCause(clues: Clues): Cause | null {
       webhook: findUnreachableWebhook(refusal),
     };
   const unready = (clues.pods ?? []).filter((pod) => !isPodHealthy(pod));
-  const [text] = unready.flatMap((pod) => explainPod(pod, clues.events) ?? []);
+  const [text] = [
+    ...unready.flatMap((pod) => explainPod(pod, clues.events) ?? []),
+    ...(clues.failed ?? []).flatMap((pod) => explainRejection(pod) ?? []),
+  ];
   return text === undefined ? null : { text };
+}
+
+/** A kubelet fails a pod that its node can't run, and the controller at once creates another. */
+function explainRejection({ metadata, spec, status }: Pod): Text | null {
+  if (status?.reason === undefined || spec?.nodeName === undefined) return null;
+  return say`the kubelet of ${spec.nodeName} ended pod ${metadata.name}: ${quote(`${status.reason}: ${status.message ?? ""}`)}`;
 }
 
 function findRefusal({ workload, wanted, pods, events }: Clues): string | undefined {
@@ -70,21 +89,60 @@ export function explainPod(pod: Pod, events: readonly KubeEvent[]): Text | null 
     )?.message;
   if (pod.spec?.nodeName === undefined) {
     const why = findCondition(pod, "PodScheduled")?.message ?? findEvent(/^FailedScheduling$/);
-    return why === undefined ? null : say`pod ${name} can't be scheduled: ${quote(why)}`;
+    return why === undefined
+      ? explainScheduler(pod)
+      : say`pod ${name} can't be scheduled: ${quote(why)}`;
   }
-  const phase = pod.status?.phase;
-  for (const { state } of listContainerStatuses(pod)) {
-    const { reason, message = "" } = state?.waiting ?? {};
-    if (reason === undefined || STARTING.has(reason)) continue;
-    return isImageFailure(reason)
-      ? say`pod ${name} can't get its image: ${quote(message || reason)}`
-      : say`pod ${name} can't start: ${quote(`${reason} ${message}`)}`;
-  }
-  const why = findEvent(phase === "Running" ? /^Unhealthy$/ : BLOCKS_START);
-  if (why === undefined) return null;
-  return phase === "Running"
+  const [stopped] = listContainerStatuses(pod).flatMap(
+    (container) => explainExit(name, container) ?? explainWaiting(name, container) ?? [],
+  );
+  if (stopped !== undefined) return stopped;
+  const isRunning = pod.status?.phase === "Running";
+  const why = findEvent(isRunning ? /^Unhealthy$/ : BLOCKS_START);
+  const gate = explainReadinessGate(pod);
+  if (gate !== null || why === undefined) return gate ?? explainInit(pod);
+  return isRunning
     ? say`pod ${name} fails its health check: ${quote(why)}`
     : say`pod ${name} can't start: ${quote(why.replace(SANDBOX_PREAMBLE, ""))}`;
+}
+
+/** A scheduler that isn't running leaves no condition and no event. */
+function explainScheduler({ metadata, spec }: Pod): Text | null {
+  const { schedulerName = DEFAULT_SCHEDULER } = spec ?? {};
+  return schedulerName === DEFAULT_SCHEDULER
+    ? null
+    : say`pod ${metadata.name} waits for scheduler "${schedulerName}", which has not looked at it`;
+}
+
+/** The termination message is left out, because it can be the end of the container's log. */
+function explainExit(pod: string, { name, ready, state, lastState }: ContainerStatus): Text | null {
+  const end = isBackingOff(state?.waiting?.reason) ? lastState?.terminated : state?.terminated;
+  if (ready || end?.exitCode === undefined) return null;
+  const code = end.reason === undefined ? `${end.exitCode}` : `${end.exitCode} (${end.reason})`;
+  return say`container "${name}" of pod ${pod} ended with exit code ${code}`;
+}
+
+function explainWaiting(pod: string, { state }: ContainerStatus): Text | null {
+  const { reason, message = "" } = state?.waiting ?? {};
+  if (reason === undefined || STARTING.has(reason)) return null;
+  return isImageFailure(reason)
+    ? say`pod ${pod} can't get its image: ${quote(message || reason)}`
+    : say`pod ${pod} can't start: ${quote(`${reason} ${message}`)}`;
+}
+
+function explainReadinessGate(pod: Pod): Text | null {
+  const { reason, message = "" } = findCondition(pod, "Ready") ?? {};
+  return reason === "ReadinessGatesNotReady"
+    ? say`pod ${pod.metadata.name} waits for a readiness gate: ${quote(message)}`
+    : null;
+}
+
+/** Init containers start in order, and sidecars among them keep running. So the last one blocks. */
+function explainInit({ metadata, status }: Pod): Text | null {
+  const last = status?.initContainerStatuses?.findLast(({ state }) => state?.running !== undefined);
+  return status?.phase === "Pending" && last?.ready === false
+    ? say`pod ${metadata.name} waits for its init container "${last.name}"`
+    : null;
 }
 
 /** Redacts before it cuts, since half a secret would not be recognised. */

@@ -10,7 +10,7 @@ import {
   type Service,
   type Workload,
 } from "../../core/kube/objects.ts";
-import { isLive } from "../../core/kube/pod-status.ts";
+import { hasPodFailed, isLive } from "../../core/kube/pod-status.ts";
 import { type Cause, findCause, quote } from "../../core/kube/shortage-cause.ts";
 import { findFailClosedWebhooks } from "../../core/kube/webhooks.ts";
 import { describeDown } from "../../core/records/down.ts";
@@ -57,11 +57,11 @@ export async function explainShortages(
     if (was.kind === "services")
       return { cause: { text: describeNewSelector(was, object as Service) }, serves: [] };
     const workload = object as Workload;
-    const { live, events } = await readOnce(workload.metadata.namespace ?? "");
-    const pods =
-      live?.filter(({ metadata }) => selectorMatches(workload.spec?.selector, metadata.labels)) ??
-      null;
-    const cause = findCause({ workload, wanted: workload.spec?.replicas ?? was.had, pods, events });
+    const { live, failed, events } = await readOnce(workload.metadata.namespace ?? "");
+    const isOwn = ({ metadata }: Pod): boolean =>
+      selectorMatches(workload.spec?.selector, metadata.labels);
+    const [pods = null, wanted] = [live?.filter(isOwn), workload.spec?.replicas ?? was.had];
+    const cause = findCause({ workload, wanted, pods, failed: failed?.filter(isOwn), events });
     if (cause?.webhook === undefined || pods?.length !== 0) return { cause, serves: [] };
     const closed = await orUnknown(findFailClosedWebhooks(workload, kube, signal));
     return { cause, serves: (closed ?? []).flatMap(({ webhooks }) => webhooks) };
@@ -113,6 +113,9 @@ async function readNamespace(
   ]);
   return {
     live: pods?.items.filter(isLive),
+    failed: pods?.items.filter(
+      (pod) => hasPodFailed(pod) && Date.parse(pod.metadata.creationTimestamp ?? "") >= sinceMs,
+    ),
     events: (events?.items ?? [])
       .filter((event) => eventTimeMs(event) >= sinceMs - CLOCK_SKEW_MS)
       .toSorted((a, b) => eventTimeMs(b) - eventTimeMs(a)),
