@@ -1,5 +1,6 @@
 // Reports the workloads that a run's faults hit, and the objectives that they never tested.
 
+import { opFacts } from "../core/operations/index.ts";
 import { REPLICAS_PROBE, SERVICE_PROBE } from "../core/records/customers.ts";
 import {
   describeLeftData,
@@ -193,4 +194,10 @@ function describeLoss(step: string, lost: readonly LostWorkload[], unlisted = 0)
   const shown = listNames(lost.slice(0, MAX_NAMES).map(describeLost));
   const more = Math.max(0, lost.length - MAX_NAMES) + unlisted;
   return say`"${storedEnglish(step)}" took down all ready pods of ${more > 0 ? say`${shown} and ${more} more{@names}` : shown}.`;
+}
+
+/** Whether the fault evicted pods, as a drain does. */
+export function isEviction({ stepId }: FaultWindow, { steps }: Collected): boolean {
+  const breaks = steps.find(({ id }) => id === stepId)?.intent?.breaks ?? [];
+  return breaks.some((op) => opFacts(op).disrupts?.(op, null)?.type === "eviction");
 }

@@ -8,7 +8,14 @@ import { at, drill, listEvents } from "./drill.ts";
 import { addCart, addWorker } from "./model/objects.ts";
 import { NEVER } from "./model/timers.ts";
 import type { Scenario } from "./simulate.ts";
-import { changeWeb, KILLED_WITH_SERVER, markNew, PREEMPTED, STALE_MANIFEST } from "./weaknesses.ts";
+import {
+  changeWeb,
+  failHalfFor,
+  KILLED_WITH_SERVER,
+  markNew,
+  PREEMPTED,
+  STALE_MANIFEST,
+} from "./weaknesses.ts";
 
 async function lead(name: string, scenario: Scenario) {
   const { events } = await drill(name, scenario);
@@ -157,4 +164,19 @@ test.each([
     expect.stringMatching(what),
     expect.stringMatching(advice),
   ]);
+});
+
+test("new pods that are ready and answer with errors are named, with their node", async () => {
+  const found = await lead("workloads/node-drain", {
+    set: { node: "w-2", hold: "45s" },
+    onEvent: at("step.injected", ({ world }) => {
+      failHalfFor(world, "web", 40_000);
+      markNew(world, "web");
+    }),
+  });
+  expect(found).toMatchObject({
+    outcome: "failed",
+    headline: expect.stringMatching(/demo\/web kept failing, although its new pods on w-1/),
+    cause: expect.stringMatching(/^Failed since then: .* ×\d+/),
+  });
 });

@@ -5,11 +5,11 @@ import type { PodFate } from "../../core/records/pod-fates.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { tallyRequests } from "../availability.ts";
-import { countFailures } from "../failure-reasons.ts";
+import { countFailures, type FailuresBy, listReasons } from "../failure-reasons.ts";
 import type { Draft } from "../findings/draft.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
-import { findReach } from "../reach.ts";
+import { findReach, isEviction } from "../reach.ts";
 import type { Evidence, FaultWindow } from "../recovery.ts";
 import type { Series } from "../series.ts";
 import { type Cause, type FindCauses, followsStep, isAboutService } from "./cause.ts";
@@ -18,6 +18,7 @@ import { type Cause, type FindCauses, followsStep, isAboutService } from "./caus
 const MARGIN_MS = 5000;
 /** A single refusal explains no outage. */
 const MIN_REFUSALS = 2;
+const MIN_OTHER_FAILURES = 5;
 
 export const findPodFates: FindCauses = (collected, { windows }) =>
   windows
@@ -39,12 +40,17 @@ function listCauses(fate: PodFate, window: FaultWindow, collected: Collected): r
         ),
     )
     .filter((series) => explainsFailures(fate, series, window, collected))
-    .map(({ probe }) => ({
+    .map((series) => ({
       kind: fate.kind === "replaced" ? "readiness" : fate.kind,
-      isShownBy: (draft) => followsStep(draft, stepId) && draft.sufferer === probe,
+      isShownBy: (draft) => followsStep(draft, stepId) && draft.sufferer === series.probe,
       precedes: (draft) => isAboutService(draft) && followsStep(draft, stepId),
-      words: describeFate(fate, window),
+      words: describeFate(fate, window, countLateFailures(fate, series, window)),
     }));
+}
+
+/** The requests that failed well after the last new pod counted as ready. */
+function countLateFailures({ atMs }: PodFate, series: Series, window: FaultWindow): FailuresBy {
+  return countFailures(series, atMs + MARGIN_MS, window.untilMs);
 }
 
 function explainsFailures(
@@ -57,15 +63,22 @@ function explainsFailures(
   if (fate.kind === "replaced") {
     if (fate.unreadyService !== undefined)
       return tallyRequests(series, window.faultAtMs, fate.atMs).failed >= MIN_REFUSALS;
-    const { refused = 0 } = countFailures(series, fate.atMs + MARGIN_MS, window.untilMs);
-    return refused >= MIN_REFUSALS;
+    const { refused = 0, dns: _dns, ...others } = countLateFailures(fate, series, window);
+    if (refused >= MIN_REFUSALS) return true;
+    // Other failures may be the fault's own, unless all that it did was to move pods.
+    const failed = Object.values(others).reduce((sum, count) => sum + count, 0);
+    return failed >= MIN_OTHER_FAILURES && isEviction(window, collected);
   }
   // A restart is no news where the fault itself took the pods, or may have.
   const reach = findReach(collected, window);
   return reach === undefined || reach.hit?.includes(fate.workload) === false;
 }
 
-function describeFate(fate: PodFate, window: FaultWindow): NonNullable<Cause["words"]> {
+function describeFate(
+  fate: PodFate,
+  window: FaultWindow,
+  late: FailuresBy,
+): NonNullable<Cause["words"]> {
   const [fault, { workload }] = [faultText(window), fate];
   switch (fate.kind) {
     case "preempted":
@@ -85,6 +98,12 @@ function describeFate(fate: PodFate, window: FaultWindow): NonNullable<Cause["wo
           headline: say`After ${fault}, Service ${fate.unreadyService} sent requests to new pods that were not ready.`,
           why: say`It has publishNotReadyAddresses.`,
           advice: say`Remove publishNotReadyAddresses from ${fate.unreadyService}. If its pods must find each other, give them a headless Service for that.`,
+        };
+      if ((late["refused"] ?? 0) < MIN_REFUSALS)
+        return {
+          headline: say`After ${fault}, requests to ${workload} kept failing, although its new pods on ${joinNames(fate.nodes ?? [])} counted as ready.`,
+          why: say`Failed since then: ${listReasons(late)}.`,
+          advice: say`Find out what the new pods lack that the old ones had: their settings, image or warm cache, their node's files or network, or a dependency. Make their readiness probe notice that.`,
         };
       return {
         headline: say`After ${fault}, new pods of ${workload} counted as ready while they still refused requests.`,

@@ -1,6 +1,5 @@
 // Notes on what a drain cost beyond its limits: data left behind, closed ports and failed requests.
 
-import { opFacts } from "../../core/operations/index.ts";
 import type { Outcome } from "../../core/outcome.ts";
 import { describeLeftData, NODE_DATA_ADVICE } from "../../core/records/node-data.ts";
 import { joinNames } from "../../text/lists.ts";
@@ -8,7 +7,7 @@ import { counted, say, type Text } from "../../text/say.ts";
 import { tallyRequests } from "../availability.ts";
 import type { Collected } from "../fold/collect.ts";
 import { joinSentences } from "../fold/words.ts";
-import { findReach } from "../reach.ts";
+import { findReach, isEviction } from "../reach.ts";
 import type { Evidence, FaultWindow } from "../recovery.ts";
 import type { Draft } from "./draft.ts";
 
@@ -71,11 +70,6 @@ function noteFailedRequests(window: FaultWindow, collected: Collected): readonly
       hasReadinessProbe ? advice : joinSentences(advice, say`They also need a readiness probe.`),
     ),
   ];
-}
-
-function isEviction({ stepId }: FaultWindow, { steps }: Collected): boolean {
-  const breaks = steps.find(({ id }) => id === stepId)?.intent?.breaks ?? [];
-  return breaks.some((op) => opFacts(op).disrupts?.(op, null)?.type === "eviction");
 }
 
 function countFailed(workload: string, window: FaultWindow, { placed, series }: Collected): number {

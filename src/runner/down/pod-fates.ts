@@ -155,5 +155,6 @@ function findReplacement(
       created.some((pod) => selects(service, pod)),
   );
   const unreadyService = unready && { unreadyService: objectName(unready) };
-  return [{ kind: "replaced", workload, atMs, hasReadinessProbe, ...unreadyService }];
+  const nodes = [...new Set(created.flatMap(({ spec }) => spec?.nodeName ?? []))];
+  return [{ kind: "replaced", workload, atMs, hasReadinessProbe, nodes, ...unreadyService }];
 }
