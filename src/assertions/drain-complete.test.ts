@@ -49,3 +49,14 @@ test("a Job that can't be read is named, and a step that is no drain gives no ve
     unclear: true,
   });
 });
+
+test("a pod that came back is not checked if Services can't be listed", async () => {
+  const kube = fakeKube();
+  kube.put("pods", pod("shop", "web-0", { app: "web" }, "StatefulSet", "web", "w-1"));
+  const list: typeof kube.list = (resource, ...rest) =>
+    resource === "services" ? Promise.reject(new Error("forbidden")) : kube.list(resource, ...rest);
+  expect(await check({ ...kube, list }, ["shop/web"])).toMatchObject({
+    ok: true,
+    notChecked: [{ kind: "workload", names: ["shop/web"] }],
+  });
+});

@@ -3,7 +3,8 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { isBeingDeleted } from "../core/kube/deletion.ts";
-import type { Condition, KubeObject, Pod, Service } from "../core/kube/objects.ts";
+import { findJobFailure, type Job } from "../core/kube/job-status.ts";
+import type { Pod, Service } from "../core/kube/objects.ts";
 import { podOwnerName } from "../core/kube/pod-owner.ts";
 import { hasPodFinished } from "../core/kube/pod-status.ts";
 import { selects } from "../core/kube/service-selector.ts";
@@ -24,13 +25,11 @@ const drainOutput = z.object({
 });
 type Drain = z.output<typeof drainOutput>;
 
-interface Job extends KubeObject {
-  readonly status?: { readonly conditions?: readonly Condition[] };
-}
-
 interface Seen {
   readonly problems: readonly Advised[];
   readonly remarks: readonly Text[];
+  /** The workloads for which it can't tell. */
+  readonly unknown: readonly string[];
 }
 
 /** Asserts that a drain's pods stayed away from their node, and that it ended no Job. */
@@ -38,7 +37,7 @@ export const drainComplete = defineAssertion({
   id: "drain-complete",
   title: "The drained work moved",
   summary:
-    "Checks what an earlier drain evicted. Fails if a Job failed after its pod was evicted, or if a pod behind one of your Services was replaced on the drained node itself. Other pods that came back are only named, and so are Jobs that are gone or can't be read. A single failed index of a Job that goes on is not noticed.",
+    "Checks what an earlier drain evicted. Fails if a Job failed after its pod was evicted, or if a pod behind one of your Services was replaced on the drained node itself. Other pods that came back are only named. A Job that is gone or can't be read counts as not checked, and so does a pod that came back if Services can't be listed. A single failed index of a Job that goes on is not noticed.",
   needs: ["kube"],
   params: z.strictObject({
     from: z.string().min(1).describe("Name of the step that drained the node."),
@@ -68,8 +67,10 @@ export const drainComplete = defineAssertion({
       ]);
       const problems = seen.flatMap((each) => each.problems);
       const remarks = seen.flatMap((each) => each.remarks);
+      const names = seen.flatMap((each) => each.unknown);
+      const left = names.length > 0 && { notChecked: [{ kind: "workload", names } as const] };
       if (problems.length === 0)
-        return { ok: true, ...recordField("observed", joinTexts(remarks, ";")) };
+        return { ok: true, ...left, ...recordField("observed", joinTexts(remarks, ";")) };
       const join = (part: keyof Advised): Text =>
         joinTexts(
           problems.map((each) => each[part]),
@@ -77,6 +78,7 @@ export const drainComplete = defineAssertion({
         );
       return {
         ok: false,
+        ...left,
         ...recordReason("observed", { what: join("what"), advice: join("advice") }),
       };
     }),
@@ -101,20 +103,14 @@ async function checkJobs(kube: KubeClient, { jobs }: Drain, signal: AbortSignal)
             },
           ],
     remarks: unread.length === 0 ? [] : [say`Job ${joinNames(unread)} could not be checked`],
+    unknown: unread,
   };
 }
 
-/**
- * FailureTarget comes first, while the Job's pods are still terminating. A deadline would have ended
- * the Job without the drain too.
- */
-function hasJobFailed({ status }: Job): boolean {
-  return (status?.conditions ?? []).some(
-    ({ type, status: isSet, reason }) =>
-      isSet === "True" &&
-      ["Failed", "FailureTarget"].includes(type) &&
-      reason !== "DeadlineExceeded",
-  );
+/** A deadline would have ended the Job without the drain too. */
+function hasJobFailed(job: Job): boolean {
+  const failure = findJobFailure(job);
+  return failure !== undefined && failure.reason !== "DeadlineExceeded";
 }
 
 /** Operators often tolerate every taint on purpose, so only a pod that serves requests fails. */
@@ -133,17 +129,19 @@ async function checkReturns(
   const back = created.filter(
     (pod) => owners.includes(podOwnerName(pod)) && !isBeingDeleted(pod) && !hasPodFinished(pod),
   );
-  if (back.length === 0) return { problems: [], remarks: [say`no evicted pod is back on ${node}`] };
+  if (back.length === 0)
+    return { problems: [], remarks: [say`no evicted pod is back on ${node}`], unknown: [] };
   const services = await orUnknown(kube.list<Service>("services", {}, signal));
-  const serving = back.filter(
-    (pod) =>
-      !isSystemNamespace(pod.metadata.namespace) &&
-      (services?.items.some((service) => selects(service, pod)) ?? true),
-  );
-  const names = joinNames([...new Set((serving.length > 0 ? serving : back).map(podOwnerName))]);
+  const own = back.filter(({ metadata }) => !isSystemNamespace(metadata.namespace));
+  const serving = own.filter((pod) => services?.items.some((service) => selects(service, pod)));
+  const names = joinNames(listOwners(serving.length > 0 ? serving : back));
   const what = say`new pods of ${names} started on ${node} again, where its maintenance would take them down`;
   const advice = say`remove the nodeName of ${names}, or the toleration that covers node.kubernetes.io/unschedulable`;
   return serving.length > 0
-    ? { problems: [{ what, advice }], remarks: [] }
-    : { problems: [], remarks: [what] };
+    ? { problems: [{ what, advice }], remarks: [], unknown: [] }
+    : { problems: [], remarks: [what], unknown: services === null ? listOwners(own) : [] };
+}
+
+function listOwners(pods: readonly Pod[]): readonly string[] {
+  return [...new Set(pods.map(podOwnerName))];
 }

@@ -93,11 +93,12 @@ export async function checkExpectation(
   };
 }
 
-function recordFinding({ ok, observed, unclear, evidence, message, parts }: Finding) {
+function recordFinding({ ok, observed, unclear, notChecked, evidence, message, parts }: Finding) {
   return {
     ok,
     observed,
     ...(unclear === true && { unclear }),
+    ...(notChecked && { notChecked }),
     ...(evidence !== undefined && { evidence }),
     ...(message && { message }),
     ...(parts && { parts }),

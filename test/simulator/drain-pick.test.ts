@@ -156,3 +156,15 @@ test("a drain fails if it ends a Job, and says how to keep the Job alive", async
     expect.stringMatching(/^Run the Job again/),
   ]);
 });
+
+test("a drain that passes names an evicted Job that is gone as not checked", async () => {
+  const run = await drill("workloads/node-drain", {
+    set: { node: "w-1" },
+    before: ({ world }) =>
+      void world.cluster().kube.put("pods", pod("demo", "billing-x", {}, "Job", "billing", "w-1")),
+  });
+  expect(printedRun(run.events, { head: "", problem: null })).toMatchObject({
+    outcome: "passed",
+    notChecked: expect.arrayContaining([{ kind: "workload", names: ["demo/billing"] }]),
+  });
+});

@@ -23,6 +23,7 @@ import type { StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
 import type { Invocation } from "./invocation.ts";
 import type { LeasesChecked } from "./node-leases.ts";
+import type { NotChecked } from "./not-checked.ts";
 import type { PodFate } from "./pod-fates.ts";
 import type { PressureReading } from "./pressure.ts";
 import type { ProbeError } from "./probe-error.ts";
@@ -490,6 +491,7 @@ export interface AssertionChecked extends FromReason {
   readonly observed: string;
   /** The result could not be determined. */
   readonly unclear?: true;
+  readonly notChecked?: readonly NotChecked[];
   /** The figures behind `observed`. */
   readonly evidence?: Json;
   /** Time until the check passed, ms; null when it never did, or when that time is unknown. */

@@ -1,4 +1,4 @@
-// Gathers what a run left unchecked, from its probes and from each feature's judge.
+// Gathers what a run left unchecked, from its probes, its checks and each feature's judge.
 
 import { groupNotChecked, type NotChecked } from "../../core/records/not-checked.ts";
 import { hasRule } from "../../core/records/rules.ts";
@@ -7,7 +7,7 @@ import type { Collected } from "./collect.ts";
 
 /** Empty for a run that injected nothing, since it has no verdict to qualify. */
 export function gatherNotChecked(
-  { run, steps, skipped }: Collected,
+  { run, steps, skipped, assertions }: Collected,
   opinions: readonly Opinion[],
 ): readonly NotChecked[] {
   if (!hasRule(run.rules, "wholeSubject") || steps.length === 0) return [];
@@ -15,7 +15,7 @@ export function gatherNotChecked(
     .filter(({ isUnneeded, lacksKubernetes }) => isUnneeded !== true && lacksKubernetes !== true)
     .map(({ probe }) => probe);
   return groupNotChecked([
-    ...opinions.flatMap(({ notChecked = [] }) => notChecked),
+    ...[...opinions, ...assertions].flatMap(({ notChecked = [] }) => notChecked),
     { kind: "probe", names: probes },
   ]);
 }

@@ -8,6 +8,7 @@ import {
   isImageFailure,
 } from "../../../core/kube/containers/image-failure.ts";
 import { isBeingDeleted } from "../../../core/kube/deletion.ts";
+import type { Job } from "../../../core/kube/job-status.ts";
 import { selectorMatches } from "../../../core/kube/label-selector.ts";
 import {
   findCondition,
@@ -26,11 +27,6 @@ import { isRolledOut } from "../../../core/kube/rollout.ts";
 import { type FoundWorkload, readWorkloadStatus } from "../../../core/kube/workload-status.ts";
 import { compareText } from "../../../util/compare.ts";
 import { groupBy } from "../../../util/group-by.ts";
-
-export interface Job extends KubeObject {
-  readonly spec?: { readonly suspend?: boolean; readonly ttlSecondsAfterFinished?: number };
-  readonly status?: Pick<NonNullable<Pod["status"]>, "conditions">;
-}
 
 export interface ClusterObjects {
   readonly workloads: readonly FoundWorkload[];

@@ -1,6 +1,7 @@
 // Waits until a deployment is ready, and gives up as soon as it can't become ready.
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { isBeingDeleted } from "../../../core/kube/deletion.ts";
+import type { Job } from "../../../core/kube/job-status.ts";
 import { isNodeReady } from "../../../core/kube/node-status.ts";
 import type { Node, Pod, Workload } from "../../../core/kube/objects.ts";
 import {
@@ -19,7 +20,6 @@ import {
   type ClusterObjects,
   isOwnedBy,
   isReadyOrDone,
-  type Job,
   listWaiting,
   type Waiting,
 } from "./readiness.ts";

@@ -1,8 +1,8 @@
 // Notices the Jobs of a release that failed and were deleted. With a short ttlSecondsAfterFinished,
 // a Job can fail and be gone between two readings.
 import type { KubeClient } from "../../../../core/kube/client.ts";
-import { findJobEnd } from "../../../../core/kube/job-status.ts";
-import type { ClusterObjects, Job } from "../readiness.ts";
+import { findJobEnd, type Job } from "../../../../core/kube/job-status.ts";
+import type { ClusterObjects } from "../readiness.ts";
 import { collectUids } from "./compare.ts";
 
 interface ExpiredJobs {
