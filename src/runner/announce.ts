@@ -2,9 +2,10 @@
 // end, after everything is undone.
 
 import type { Outcome } from "../core/outcome.ts";
-import type { RunEvent, RunStarted } from "../core/records/event.ts";
+import type { RunEvent } from "../core/records/event.ts";
 import { printFinding } from "../core/records/finding.ts";
 import { DeliveryError, type Notice, type Webhook } from "../core/records/notice.ts";
+import type { RunStarted } from "../core/records/run-started.ts";
 import { judgeFindings } from "../measure/fold/fold.ts";
 import { counted, ENGLISH, type Message, say, type Text } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";

@@ -1,9 +1,9 @@
 // The first line of a run's journal: playbook, target, operator and host.
 
 import { arch, cpus, hostname, platform, release } from "node:os";
-import type { RunStarted } from "../core/records/event.ts";
 import { plainInvocation } from "../core/records/invocation.ts";
 import { RULES_VERSION } from "../core/records/rules.ts";
+import type { RunStarted } from "../core/records/run-started.ts";
 import { sourceField } from "../core/records/source.ts";
 import { subjectField } from "../core/records/subject.ts";
 import { listClusters } from "../core/sites/sites.ts";

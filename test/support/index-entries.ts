@@ -1,8 +1,8 @@
 // Builds index entries from records, so a test specifies only what differs.
 
 import type { ObjectiveSpec } from "../../src/core/objective.ts";
-import type { RunStarted } from "../../src/core/records/event.ts";
 import type { RunRecord } from "../../src/core/records/record.ts";
+import type { RunStarted } from "../../src/core/records/run-started.ts";
 import {
   type AuditedAttempt,
   auditAttempts,

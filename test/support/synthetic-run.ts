@@ -8,12 +8,12 @@ import type {
   EventBody,
   ProbeRow,
   RunEvent,
-  RunStarted,
   Sample,
   SentinelCheck,
   StepIntent,
 } from "../../src/core/records/event.ts";
 import { RULES_VERSION } from "../../src/core/records/rules.ts";
+import type { RunStarted } from "../../src/core/records/run-started.ts";
 
 /**
  * The result of a sample due at `dueMs`. A number is a success with that latency in ms; a code is a

@@ -6,22 +6,18 @@ import type { DataLedgerCheck } from "../data/data-ledger.ts";
 import type { HoldProof } from "../drill.ts";
 import type { ErrorCode, FailureCode } from "../errors.ts";
 import type { FaultGoal } from "../fault-goal.ts";
-import type { Acceptance } from "../harm.ts";
-import type { ObjectiveSpec } from "../objective.ts";
 import type { Op } from "../operations/index.ts";
 import type { Outcome, Verdict } from "../outcome.ts";
 import type { Plan, PlannedStep } from "../plan.ts";
 import type { Rise } from "../rise.ts";
-import type { Environment } from "../target/environment.ts";
 import type { FixedFacts } from "../target/restarts.ts";
 import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
-import type { PartOfExercise, UsedApproval } from "./approval.ts";
+import type { UsedApproval } from "./approval.ts";
 import type { PathsChecked } from "./client-paths.ts";
 import type { JournaledProbePlaced, ProbeClock, ProbeSkipped } from "./customers.ts";
 import type { StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
-import type { Invocation } from "./invocation.ts";
 import type { LeasesChecked } from "./node-leases.ts";
 import type { NotChecked } from "./not-checked.ts";
 import type { PodFate } from "./pod-fates.ts";
@@ -30,9 +26,8 @@ import type { ProbeError } from "./probe-error.ts";
 import type { Reach } from "./reach.ts";
 import type { FromMessage, FromReason } from "./recorded.ts";
 import type { Remark } from "./remark.ts";
-import type { Rules } from "./rules.ts";
+import type { RunStarted } from "./run-started.ts";
 import type { SiteEffect } from "./site-effect.ts";
-import type { Source } from "./source.ts";
 
 export interface ProbeRow {
   /** Index in samples; dense from 0. */
@@ -363,99 +358,6 @@ export interface CheckedEffect {
   readonly code?: FailureCode;
   readonly before: Json;
   readonly after: Json;
-}
-
-export interface RunStarted {
-  readonly run: string;
-  readonly tool: { readonly name: "firedrill"; readonly version: string; readonly node: string };
-  readonly playbook: {
-    readonly name: string;
-    readonly title: string;
-    readonly description: string | null;
-    readonly owner: string | null;
-    readonly cadence: string | null;
-    readonly controls: readonly string[];
-    readonly file: string;
-    readonly sha256: string;
-  };
-  readonly parameters: Readonly<Record<string, Json>>;
-  /**
-   * The backup, database or service that is drilled (`subject.ts`). Absent without one, and up to
-   * 0.3.
-   */
-  readonly subject?: string;
-  /** The run only restores copies of backups, and injects no fault. Absent up to 0.3. */
-  readonly copyOnly?: true;
-  /** Names of the playbook's two sites. */
-  readonly sites?: readonly string[];
-  /** Participants aren't told what broke until the runbook has ended. */
-  readonly blind?: true;
-  readonly objectives: readonly ObjectiveSpec[];
-  readonly target: {
-    readonly type: string;
-    readonly name: string;
-    readonly fingerprint: string;
-    readonly disposable: boolean;
-    /** Absent up to 0.1.0. */
-    readonly environment?: Environment;
-    readonly throwAway: boolean;
-    /** Set if requests went through a relay. */
-    readonly relayed?: true;
-  };
-  /**
-   * `pid` and `startTime` show whether the runner is still alive, `bootId` whether the machine has
-   * rebooted.
-   */
-  readonly host: {
-    readonly name: string;
-    readonly os: string;
-    /** Absent up to 0.4. */
-    readonly arch?: string;
-    readonly cpus: number;
-    readonly pid: number;
-    readonly startTime: string;
-    readonly bootId: string;
-  };
-  readonly operator: string;
-  /** Absent up to 0.5. */
-  readonly invocation?: Invocation;
-  /** Absent outside CI, and up to 0.4. */
-  readonly source?: Source;
-  /** Digest of the reviewed plan; absent if the run was started without one. */
-  readonly approvedPlan?: string;
-  /** In an exercise, `approvedPlan` is the digest of the exercise's plan. */
-  readonly exercise?: PartOfExercise;
-  readonly seed: number;
-  readonly repeat: { readonly index: number; readonly of: number } | null;
-  /**
-   * Monotonic clock reading at `atMs` 0, so that another process in the same boot can compare
-   * times.
-   */
-  readonly monoAnchorMs: number;
-  readonly ledgerHead: string;
-  /** The playbook's canary namespace; absent if the run creates its own. */
-  readonly canaryNamespace?: string;
-  /** Namespaces that probes name for their pods, which `recover` removes. */
-  readonly podNamespaces?: readonly { readonly namespace: string; readonly site?: string }[];
-  readonly rules: Rules;
-  /** The time limits at which a guard stops the run. Absent in older journals. */
-  readonly stops?: {
-    readonly maxDurationMs: number;
-    readonly stopWhen: readonly { readonly probe: string; readonly downForMs: number }[];
-  };
-  /** Absent for a v1 playbook. */
-  readonly apiVersion?: "v2";
-  readonly accept?: readonly Acceptance[];
-  /** Supplied watchers that had to be left out, each with the reason. */
-  readonly unwatched?: readonly Message[];
-}
-
-/** Whether redundancy, elections and cluster settings are relevant to a run. */
-export function measuresCluster({
-  copyOnly,
-  target,
-}: Pick<RunStarted, "copyOnly" | "target">): boolean {
-  return copyOnly !== true && target.type !== "standalone" && target.type !== "sites";
 }
 
 interface Note extends FromMessage {

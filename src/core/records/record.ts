@@ -14,14 +14,7 @@ import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { ProbePlaced } from "./customers.ts";
-import type {
-  Act,
-  AssertionChecked,
-  CheckedEffect,
-  GuardChecked,
-  RunStarted,
-  SentinelCheck,
-} from "./event.ts";
+import type { Act, AssertionChecked, CheckedEffect, GuardChecked, SentinelCheck } from "./event.ts";
 import type { FaultImpact } from "./fault-impact.ts";
 import type { Finding, Remedy } from "./finding.ts";
 import type { NotChecked } from "./not-checked.ts";
@@ -29,6 +22,7 @@ import type { PressureSummary } from "./pressure.ts";
 import type { ProbeError } from "./probe-error.ts";
 import type { Reach } from "./reach.ts";
 import type { Remark } from "./remark.ts";
+import type { RunStarted } from "./run-started.ts";
 
 /** A measured duration. Objectives are judged on `highMs`. */
 export interface Measured {

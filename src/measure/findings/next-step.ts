@@ -2,10 +2,10 @@
 // user's own, and a new plan for a real cluster.
 
 import { copyPath, shippedName } from "../../core/playbook-names.ts";
-import type { RunStarted } from "../../core/records/event.ts";
 import type { NextStep, Remedy } from "../../core/records/finding.ts";
 import type { Invocation } from "../../core/records/invocation.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
+import type { RunStarted } from "../../core/records/run-started.ts";
 import { say, type Text } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import type { Collected } from "../fold/collect.ts";

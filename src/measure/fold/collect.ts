@@ -15,12 +15,12 @@ import {
   isRawMeasurement,
   type ProbeRow,
   type RunEvent,
-  type RunStarted,
   type SentinelCheck,
   type StepIntent,
 } from "../../core/records/event.ts";
 import type { LeasesChecked } from "../../core/records/node-leases.ts";
 import { recordedText } from "../../core/records/recorded.ts";
+import type { RunStarted } from "../../core/records/run-started.ts";
 import type { Residue, TargetFacts } from "../../core/target/target.ts";
 import { featureEventReaders } from "../../features/joined/event-readers.ts";
 import type { Text } from "../../text/say.ts";

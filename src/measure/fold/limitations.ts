@@ -1,9 +1,9 @@
 // Lists what a run does not show, so that readers needn't guess the limits of its measurements.
 
 import { declaredProbe } from "../../core/records/customers.ts";
-import { measuresCluster } from "../../core/records/event.ts";
 import type { ObjectiveResult, ProbeSummary } from "../../core/records/record.ts";
 import { recordedProblem } from "../../core/records/recorded.ts";
+import { measuresCluster } from "../../core/records/run-started.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";

@@ -4,9 +4,9 @@
 import { RECOVERY_KINDS, type RecoveryKind } from "../../core/fields.ts";
 import { isServiceRto } from "../../core/objective.ts";
 import { isLastingChange, type Op, opFacts } from "../../core/operations/index.ts";
-import { measuresCluster } from "../../core/records/event.ts";
 import type { Recovery, StepResult } from "../../core/records/record.ts";
 import { recordedProblem, recordedText } from "../../core/records/recorded.ts";
+import { measuresCluster } from "../../core/records/run-started.ts";
 import { say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { listInterventions } from "../credit/list-interventions.ts";

@@ -3,7 +3,8 @@
 
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import { declaredProbe, type ProbeSkipped } from "../../core/records/customers.ts";
-import type { ProbeRow, RunStarted } from "../../core/records/event.ts";
+import type { ProbeRow } from "../../core/records/event.ts";
+import type { RunStarted } from "../../core/records/run-started.ts";
 
 /** One that has no probe left is dropped. In v2, any other is judged by its remaining probes. */
 export function withoutSkipped(

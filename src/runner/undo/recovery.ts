@@ -1,6 +1,7 @@
 // The recovery of a dead runner's run, and how a feature takes part in it.
 
-import type { ProbeRow, RunEvent, RunStarted, StepIntent } from "../../core/records/event.ts";
+import type { ProbeRow, RunEvent, StepIntent } from "../../core/records/event.ts";
+import type { RunStarted } from "../../core/records/run-started.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { Journal } from "../../journal/journal.ts";
 import type { Message, Text } from "../../text/say.ts";

@@ -1,5 +1,6 @@
 // What the live page keeps of a running drill: all its events, but only the recent samples.
-import { isRawMeasurement, type RunEvent, type RunStarted } from "../../../core/records/event.ts";
+import { isRawMeasurement, type RunEvent } from "../../../core/records/event.ts";
+import type { RunStarted } from "../../../core/records/run-started.ts";
 import { liveStrips, type Strips } from "../../../report/run/strips.ts";
 import type { Language } from "../../../text/say.ts";
 

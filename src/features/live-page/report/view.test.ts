@@ -9,7 +9,8 @@ import {
   runStarted,
 } from "../../../../test/support/synthetic-run.ts";
 import type { Plan } from "../../../core/plan.ts";
-import type { EventBody, RunStarted } from "../../../core/records/event.ts";
+import type { EventBody } from "../../../core/records/event.ts";
+import type { RunStarted } from "../../../core/records/run-started.ts";
 import { ENGLISH, messageText } from "../../../text/say.ts";
 import type { Stage } from "../../runbooks/core/records/runbook.ts";
 import { drawLiveChart } from "./chart.ts";

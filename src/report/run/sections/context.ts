@@ -2,8 +2,8 @@
 // and leftovers.
 
 import { displayName } from "../../../core/playbook-names.ts";
-import { measuresCluster } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
+import { measuresCluster } from "../../../core/records/run-started.ts";
 import { sourceName } from "../../../core/records/source.ts";
 import { harmfulResidue, type Residue } from "../../../core/target/target.ts";
 import { lookUpWord } from "../../../text/layout.ts";

@@ -3,7 +3,7 @@
 
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { RunStarted } from "../../../../core/records/event.ts";
+import type { RunStarted } from "../../../../core/records/run-started.ts";
 import {
   type Aliases,
   addAliases,

@@ -2,7 +2,8 @@
 
 import type { Display } from "../../../../app/display.ts";
 import type { Io } from "../../../../app/io.ts";
-import type { RunEvent, RunStarted } from "../../../../core/records/event.ts";
+import type { RunEvent } from "../../../../core/records/event.ts";
+import type { RunStarted } from "../../../../core/records/run-started.ts";
 import { plainText } from "../../../../report/html/escape.ts";
 import type { Progress } from "../../../../report/progress/progress.ts";
 import { messageText, type Text } from "../../../../text/say.ts";

@@ -2,7 +2,8 @@
 // anywhere else.
 import type { Io } from "../../../../app/io.ts";
 import { errorText } from "../../../../core/errors.ts";
-import type { RunEvent, RunStarted } from "../../../../core/records/event.ts";
+import type { RunEvent } from "../../../../core/records/event.ts";
+import type { RunStarted } from "../../../../core/records/run-started.ts";
 import { oneLine } from "../../../../report/html/escape.ts";
 import { requestStop } from "../../../../runner/state.ts";
 import { printLines } from "../../../../text/layout.ts";
