@@ -37,7 +37,8 @@ test.each([
   const kube = fakeKube();
   const metadata = { namespace: "shop", name: "billing" };
   kube.put("jobs", { metadata, status: { conditions: [{ type, status, reason }] } } as KubeObject);
-  expect((await check(kube, [], ["shop/billing"])).ok).toBe(ok);
+  const found = await check(kube, [], ["shop/billing"]);
+  expect([found.ok, "notChecked" in found]).toEqual([ok, reason === "DeadlineExceeded"]);
 });
 
 test("a Job that can't be read is named, and a step that is no drain gives no verdict", async () => {

@@ -37,7 +37,7 @@ export const drainComplete = defineAssertion({
   id: "drain-complete",
   title: "The drained work moved",
   summary:
-    "Checks what an earlier drain evicted. Fails if a Job failed after its pod was evicted, or if a pod behind one of your Services was replaced on the drained node itself. Other pods that came back are only named. A Job that is gone or can't be read counts as not checked, and so does a pod that came back if Services can't be listed. A single failed index of a Job that goes on is not noticed.",
+    "Checks what an earlier drain evicted. Fails if a Job failed after its pod was evicted, or if a pod behind one of your Services was replaced on the drained node itself. Other pods that came back are only named. A Job that is gone, can't be read or passed its deadline counts as not checked, and so does a pod that came back if Services can't be listed. A single failed index of a Job that goes on is not noticed.",
   needs: ["kube"],
   params: z.strictObject({
     from: z.string().min(1).describe("Name of the step that drained the node."),
@@ -89,8 +89,10 @@ async function checkJobs(kube: KubeClient, { jobs }: Drain, signal: AbortSignal)
   for (const job of jobs) {
     const [namespace = "", name = ""] = job.split("/");
     const found = await orUnknown(kube.get<Job>("jobs", name, { namespace }, signal));
-    if (found === null) unread.push(job);
-    else if (hasJobFailed(found)) failed.push(job);
+    const failure = found && findJobFailure(found);
+    // The eviction cost the Job time, but its deadline might have passed anyway.
+    if (found === null || failure?.reason === "DeadlineExceeded") unread.push(job);
+    else if (failure) failed.push(job);
   }
   return {
     problems:
@@ -105,12 +107,6 @@ async function checkJobs(kube: KubeClient, { jobs }: Drain, signal: AbortSignal)
     remarks: unread.length === 0 ? [] : [say`Job ${joinNames(unread)} could not be checked`],
     unknown: unread,
   };
-}
-
-/** A deadline would have ended the Job without the drain too. */
-function hasJobFailed(job: Job): boolean {
-  const failure = findJobFailure(job);
-  return failure !== undefined && failure.reason !== "DeadlineExceeded";
 }
 
 /** Operators often tolerate every taint on purpose, so only a pod that serves requests fails. */
