@@ -4,10 +4,10 @@ import { z } from "zod";
 import { type CheckContext, defineAssertion } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { findPreemption } from "../core/kube/eviction/preemptions.ts";
-import { selectorMatches } from "../core/kube/label-selector.ts";
-import { eventTimeMs, type KubeEvent, objectName, type Pod } from "../core/kube/objects.ts";
+import { objectName, type Pod, type Workload } from "../core/kube/objects.ts";
 import { isPodHealthy } from "../core/kube/pod-status.ts";
-import { explainPod } from "../core/kube/shortage-cause.ts";
+import { readClues } from "../core/kube/read-clues.ts";
+import { findCause } from "../core/kube/shortage-cause.ts";
 import { kubeErrorStatus } from "../core/kube/status.ts";
 import {
   capByReadyPods,
@@ -20,21 +20,23 @@ import {
   type WorkloadQuery,
   type WorkloadStatus,
 } from "../core/kube/workload-status.ts";
-import { isProbingPod } from "../core/records/customers.ts";
 import { joinClauses, recordField } from "../core/records/recorded.ts";
 import { missingWorkloads, placeText } from "../core/target/obstacles.ts";
 import { abbreviateList } from "../text/lists.ts";
 import { counted, type Message, say, type Text } from "../text/say.ts";
 import { orUnknown } from "../util/attempt.ts";
 import { groupBy } from "../util/group-by.ts";
+import { memoize } from "../util/memoize.ts";
 import { withKube } from "./kube-read.ts";
 
 /** A preempted pod is replaced when its grace period ends, or sooner. */
 const REPLACED_WITHIN_MS = 120_000;
+/** Bounds the reads of each poll. */
+const MAX_EXPLAINED = 3;
 
 interface NamedStatus extends WorkloadStatus {
   readonly name: string;
-  readonly namespace: string | undefined;
+  readonly object: Workload;
 }
 
 /** Asserts that workloads have their desired number of available pods. */
@@ -87,12 +89,13 @@ export const workloadsAvailable = defineAssertion({
       }
       const what: Message = say`${lacking.length} of ${all.length} workloads are not available`;
       const seen = say`${what}: ${abbreviateList(lacking.map(describeStatus), 5)}`;
+      const explained = await explainLacking(kube, lacking, context.signal);
+      if (explained === null) return { ok: false, ...recordField("observed", seen) };
+      const { name: workload, available, why } = explained;
       return {
         ok: false,
-        ...recordField(
-          "observed",
-          joinClauses(seen, ...(await explainPending(kube, lacking, context.signal))),
-        ),
+        ...recordField("observed", joinClauses(seen, why)),
+        shortfall: { workload, available, ...recordField("what", why) },
       };
     }),
 });
@@ -116,7 +119,7 @@ async function readStatuses(
       );
     return {
       name: objectName(object),
-      namespace: object.metadata.namespace,
+      object,
       ...capByReadyPods(readWorkloadStatus(kind, object), ready),
     };
   });
@@ -142,40 +145,32 @@ async function readyPods(
 }
 
 /**
- * The cluster's reason for one pending pod of the first workload that lacks any. It only adds
- * detail, so a failed read is left out.
+ * The cluster's reason for one of the workloads with the fewest pods. It only adds detail, so a
+ * failed read is left out.
  */
-async function explainPending(
+async function explainLacking(
   kube: KubeClient,
-  [first]: readonly NamedStatus[],
+  lacking: readonly NamedStatus[],
   signal: AbortSignal,
-): Promise<readonly Text[]> {
-  if (first?.selector === undefined || first.namespace === undefined) return [];
-  const { namespace, selector } = first;
-  const query = { namespace, fieldSelector: "status.phase=Pending", cached: true };
-  const pod = (await orUnknown(kube.list<Pod>("pods", query, signal)))?.items.find(
-    (each) => selectorMatches(selector, each.metadata.labels ?? {}) && !isProbingPod(each),
+): Promise<(NamedStatus & { readonly why: Text }) | null> {
+  const readOnce = memoize((namespace: string) =>
+    readClues(kube, { namespace, cached: true }, signal),
   );
-  if (pod === undefined) return [];
-  const why = explainPod(pod, []) ?? explainPod(pod, await readWarnings(kube, pod, signal));
-  if (why === null) return [];
-  const workload = { namespace, name: first.name.slice(namespace.length + 1) };
-  const sinceMs = Date.parse(pod.metadata.creationTimestamp ?? "") - REPLACED_WITHIN_MS;
-  const preemptedAtMs = await orUnknown(findPreemption(kube, workload, sinceMs, signal));
-  return preemptedAtMs === null ? [why] : [say`a pod of higher priority preempted its pod`, why];
-}
-
-/** The newest first. */
-async function readWarnings(
-  kube: KubeClient,
-  { metadata: { namespace = "", name } }: Pod,
-  signal: AbortSignal,
-): Promise<readonly KubeEvent[]> {
-  const fieldSelector = `type=Warning,involvedObject.name=${name}`;
-  const events = await orUnknown(
-    kube.list<KubeEvent>("events", { namespace, fieldSelector }, signal),
-  );
-  return (events?.items ?? []).toSorted((a, b) => eventTimeMs(b) - eventTimeMs(a));
+  const emptiest = lacking.toSorted((a, b) => a.available - b.available).slice(0, MAX_EXPLAINED);
+  for (const status of emptiest) {
+    const { namespace = "", name } = status.object.metadata;
+    const clues = (await readOnce(namespace))(status.object);
+    const why = findCause({ ...clues, wanted: status.desired })?.text;
+    if (why === undefined) continue;
+    const waiting = clues.pods?.find((pod) => !isPodHealthy(pod));
+    const sinceMs = Date.parse(waiting?.metadata.creationTimestamp ?? "") - REPLACED_WITHIN_MS;
+    const preemptedAtMs = await orUnknown(
+      findPreemption(kube, { namespace, name }, sinceMs, signal),
+    );
+    if (preemptedAtMs === null) return { ...status, why };
+    return { ...status, why: joinClauses(say`a pod of higher priority preempted its pod`, why) };
+  }
+  return null;
 }
 
 function describeStatus({ name, available, desired, observed }: NamedStatus): Message {

@@ -7,6 +7,7 @@ import { FiredrillError } from "./errors.ts";
 import type { KeyHistory } from "./etcd/key-history.ts";
 import type { Permission } from "./kube/permission.ts";
 import { retryRead } from "./patient-read.ts";
+import type { Shortfall } from "./records/down.ts";
 import type { NotChecked } from "./records/not-checked.ts";
 import type { FromReason } from "./records/recorded.ts";
 import type { FindObstacle } from "./target/obstacles.ts";
@@ -52,6 +53,7 @@ export interface Finding extends FromReason {
   readonly unclear?: boolean;
   /** What the check left open although it passed. The first screen names it. */
   readonly notChecked?: readonly NotChecked[];
+  readonly shortfall?: Shortfall;
   /** The raw figures, so that the result can be recomputed. */
   readonly evidence?: Json;
 }

@@ -93,12 +93,14 @@ export async function checkExpectation(
   };
 }
 
-function recordFinding({ ok, observed, unclear, notChecked, evidence, message, parts }: Finding) {
+function recordFinding(finding: Finding) {
+  const { ok, observed, unclear, notChecked, shortfall, evidence, message, parts } = finding;
   return {
     ok,
     observed,
     ...(unclear === true && { unclear }),
     ...(notChecked && { notChecked }),
+    ...(shortfall && { shortfall }),
     ...(evidence !== undefined && { evidence }),
     ...(message && { message }),
     ...(parts && { parts }),

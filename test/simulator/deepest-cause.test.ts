@@ -3,11 +3,18 @@ import { expect, test } from "vitest";
 import type { RunEvent } from "../../src/core/records/event.ts";
 import { findLead } from "../../src/core/records/finding.ts";
 import { printedRun } from "../support/printed-run.ts";
-import { drill } from "./drill.ts";
+import { at, drill } from "./drill.ts";
 import { applyFake } from "./model/operations.ts";
 import { ownPlaybook } from "./results.ts";
 import type { Scenario } from "./simulate.ts";
-import { FOLLOWERS_APART, loneDns, STALE_UPSTREAM, withSettings } from "./weaknesses.ts";
+import {
+  FOLLOWERS_APART,
+  failHalfFor,
+  loneDns,
+  NO_ROOM_FOR_DRAINED,
+  STALE_UPSTREAM,
+  withSettings,
+} from "./weaknesses.ts";
 
 function readLead(events: readonly RunEvent[]) {
   const { outcome, verdict, findings = [] } = printedRun(events, { head: "", problem: null });
@@ -179,6 +186,43 @@ test("an application that fails every other request to the end has not come back
     /demo\/cart kept failing, although it lost no pod and the pods of demo\/web and default\/db/,
   );
   expect(found.headline).not.toContain("came back");
+});
+
+test.each([
+  [60_000, "dependency"],
+  [14_000, undefined],
+])("an application that fails for %i ms after a drain is blamed: %s", async (forMs, causedBy) => {
+  const found = await lead("workloads/node-drain", {
+    ...STALE_UPSTREAM,
+    set: { node: "w-2", hold: "90s" },
+    onEvent: at("step.intent", ({ world }) => failHalfFor(world, "cart", forMs)),
+  });
+  expect([found.outcome, found.causedBy]).toEqual(["failed", causedBy]);
+});
+
+test.each([
+  ["5m", /^Failed: check .* can't be scheduled: .*Insufficient cpu/],
+  ["30s", /^Failed: after .* could not replace its pods: .*Insufficient cpu/],
+])("pods that had no room until the undo are named, with a limit of %s", async (rto, headline) => {
+  const text = ownPlaybook({
+    objectives: [{ rto, probes: ["workloads"] }],
+    method: [
+      { drill: "node-drain", with: { node: "w-2" }, hold: "10s" },
+      { check: [{ "workloads-available": {}, within: "60s" }] },
+    ],
+  });
+  expect(await lead("ours", { ...NO_ROOM_FOR_DRAINED, set: {}, text })).toMatchObject({
+    outcome: "failed",
+    causedBy: "shortage",
+    headline: expect.stringMatching(headline),
+    next: { text: expect.stringContaining("Fix what keeps the new pods of") },
+  });
+});
+
+test("a drain that its budget holds up says why the replacement is not healthy", async () => {
+  const { prepare: _withoutBudget, ...scenario } = NO_ROOM_FOR_DRAINED;
+  const { what } = await lead("workloads/node-drain", scenario);
+  expect(what).toMatch(/has 3 of 4; pod web-\d+ can't be scheduled: .*Insufficient cpu/);
 });
 
 test("a passed restore names the control plane, and the watches that it can't see", async () => {

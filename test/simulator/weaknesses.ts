@@ -92,6 +92,13 @@ export const STALE_UPSTREAM: Scenario = {
   },
 };
 
+/** The other nodes are full, so drained pods stay pending until the undo. */
+export const NO_ROOM_FOR_DRAINED: Scenario = {
+  set: { node: "w-2" },
+  traits: { podsPerNode: 4 },
+  prepare: (world) => world.cluster().kube.drop("poddisruptionbudgets", "demo", "web"),
+};
+
 export function changeWeb(world: World, spec: Partial<Service["spec"]>): void {
   const { kube } = world.cluster();
   for (const each of kube.all<Service>("services"))

@@ -31,6 +31,14 @@ export function stripTemplateHash(replicaSet: string): string {
   return replicaSet.replace(/-[a-z0-9]+$/, "");
 }
 
+/** An ordinal, or random characters after a template's hash. Kubernetes generates no vowels. */
+const POD_SUFFIX = /^-(\d+|([^aeiou-]{1,10}-)?[^aeiou-]{5})$/;
+
+/** Whether a controller of the workload would give a pod this name, for events of a deleted pod. */
+export function isNamedAfter(pod: string, workload: string): boolean {
+  return pod.startsWith(workload) && POD_SUFFIX.test(pod.slice(workload.length));
+}
+
 /** The workload behind a pod's controller. A bare pod is its own owner. */
 export function findPodOwner({ name, labels, owner }: OwnedPod): Owner {
   if (owner === null) return { kind: "Pod", name };

@@ -23,8 +23,14 @@ const quota = (name: string) =>
 const oomKilled = { terminated: { exitCode: 137, reason: "OOMKilled", message: "secret" } };
 const container = (status: object) =>
   pod({ phase: "Running", containerStatuses: [{ name: "app", ready: false, ...status }] });
-const initializing = (...initContainerStatuses: object[]) =>
-  pod({ phase: "Pending", initContainerStatuses });
+const initializing = (incomplete: string, ...initContainerStatuses: object[]) => {
+  const message = `containers with incomplete status: [${incomplete}]`;
+  const conditions = [{ type: "Initialized", status: "False", message }];
+  return pod({ phase: "Pending", conditions, initContainerStatuses });
+};
+const rejected = (name: string) =>
+  event("SysctlForbidden", "not allowlisted", { kind: "Pod", name });
+const lost = { terminated: { exitCode: 255, reason: "Unknown" } };
 const running = { running: {} };
 const gated = { type: "Ready", reason: "ReadinessGatesNotReady", message: "no lb.example/ready" };
 const attach = event("FailedAttachVolume", "Multi-Attach error");
@@ -43,22 +49,28 @@ test.each([
     [],
     "137 (OOMKilled)",
   ],
+  ["a volume after a reboot", [container({ state: lost })], [attach], "Multi-Attach"],
+  ["a rejection", [], [rejected("web-7d4b9c8f6d-x2x4z")], "away: SysctlForbidden: not allowlisted"],
+  ["a rejection in a StatefulSet", [pod({ phase: "Pending" })], [rejected("web-0")], "web-0 away"],
+  ["another workload's rejection", [], [rejected("web-admin-0")], null],
+  ["a rejection that is over", [waiting("ContainerCreating")], [rejected("web-0")], null],
   ["an earlier exit", [container({ state: running, lastState: oomKilled })], [], null],
   [
     "an init container, after one that is done and a sidecar",
     [
       initializing(
+        "wait-for-db",
         { name: "done", ready: true, state: { terminated: { exitCode: 0 } } },
         { name: "sidecar", ready: false, state: running },
         { name: "wait-for-db", ready: false, state: running },
       ),
     ],
-    [],
+    [attach],
     'init container "wait-for-db"',
   ],
   [
-    "a sidecar that is up",
-    [initializing({ name: "proxy", ready: true, state: running })],
+    "a sidecar that has started, and is not ready",
+    [initializing("next", { name: "proxy", ready: false, state: running })],
     [],
     null,
   ],
@@ -76,13 +88,4 @@ test.each([
 ])("%s", (_name, pods, events, expected) => {
   const cause = findCause({ workload: { metadata: { name: "web" } }, wanted: 1, pods, events });
   expect(cause && messageText(cause.text)).toEqual(expected && expect.stringContaining(expected));
-});
-
-test("a pod that its kubelet rejected explains the shortage", () => {
-  const failed = [pod({ phase: "Failed", reason: "SysctlForbidden", message: "not allowlisted" })];
-  const workload = { metadata: { name: "web" } };
-  const cause = findCause({ workload, wanted: 1, pods: [], failed, events: [] });
-  expect(cause && messageText(cause.text)).toBe(
-    "the kubelet of n ended pod web-1: SysctlForbidden: not allowlisted",
-  );
 });

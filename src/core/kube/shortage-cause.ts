@@ -12,7 +12,7 @@ import {
   type Pod,
   type Workload,
 } from "./objects.ts";
-import { stripTemplateHash } from "./pod-owner.ts";
+import { isNamedAfter, stripTemplateHash } from "./pod-owner.ts";
 import { isPodHealthy, listContainerStatuses } from "./pod-status.ts";
 import { findUnreachableWebhook } from "./webhook-errors.ts";
 
@@ -21,6 +21,11 @@ const DEFAULT_SCHEDULER = "default-scheduler";
 /** Every pod passes through these. */
 const STARTING = new Set(["ContainerCreating", "PodInitializing"]);
 const BLOCKS_START = /^Failed(Mount|AttachVolume|MapVolume|CreatePodSandBox)$|^NetworkNotReady$/;
+/** The reasons with which a kubelet refuses to admit a pod, or evicts it. */
+const REJECTIONS =
+  /^(OutOf.+|Node(Affinity|Name|Ports|Shutdown)|TaintToleration|SysctlForbidden|AppArmor|PodOS.+|(UnexpectedAdmission|TopologyAffinity|SMTAlignment)Error|Evicted)$/;
+/** The runtime lost the container, as in a reboot, so the exit code is not the program's. */
+const LOST = new Set(["Unknown", "ContainerStatusUnknown"]);
 /** Kubernetes puts this before the reason, which a headline then has no room for. */
 const REFUSAL_PREAMBLE =
   /^(\(combined from similar events\): )?(Error creating: )?pods "[^"]*" is forbidden: /;
@@ -34,9 +39,7 @@ export interface Clues {
   readonly wanted: number;
   /** Its pods that have not ended; null if they could not be read. */
   readonly pods: readonly Pod[] | null;
-  /** Its pods that were created during the run, and have failed. */
-  readonly failed?: readonly Pod[] | undefined;
-  /** Warnings in its namespace since the run began, newest first. */
+  /** Warnings in its namespace, newest first. */
   readonly events: readonly KubeEvent[];
 }
 
@@ -58,17 +61,25 @@ export function findCause(clues: Clues): Cause | null {
       webhook: findUnreachableWebhook(refusal),
     };
   const unready = (clues.pods ?? []).filter((pod) => !isPodHealthy(pod));
-  const [text] = [
-    ...unready.flatMap((pod) => explainPod(pod, clues.events) ?? []),
-    ...(clues.failed ?? []).flatMap((pod) => explainRejection(pod) ?? []),
-  ];
-  return text === undefined ? null : { text };
+  const [first] = unready.flatMap((pod) => explainPod(pod, clues.events) ?? []);
+  const text = first ?? explainRejection(clues);
+  return text === null ? null : { text };
 }
 
-/** A kubelet fails a pod that its node can't run, and the controller at once creates another. */
-function explainRejection({ metadata, spec, status }: Pod): Text | null {
-  if (status?.reason === undefined || spec?.nodeName === undefined) return null;
-  return say`the kubelet of ${spec.nodeName} ended pod ${metadata.name}: ${quote(`${status.reason}: ${status.message ?? ""}`)}`;
+/**
+ * A kubelet fails a pod that its node can't run. A StatefulSet deletes that pod at once, so only
+ * the event is left.
+ */
+function explainRejection({ workload, wanted, pods, events }: Clues): Text | null {
+  const admitted = (pods ?? []).filter((pod) => listContainerStatuses(pod).length > 0);
+  if (pods === null || admitted.length >= wanted) return null;
+  const event = events.find(
+    ({ reason = "", involvedObject: { kind, name = "" } = {} }) =>
+      kind === "Pod" && REJECTIONS.test(reason) && isNamedAfter(name, workload.metadata.name),
+  );
+  if (event === undefined) return null;
+  const why = quote(`${event.reason}: ${event.message ?? ""}`);
+  return say`a kubelet turned pod ${event.involvedObject?.name ?? ""} away: ${why}`;
 }
 
 function findRefusal({ workload, wanted, pods, events }: Clues): string | undefined {
@@ -81,7 +92,7 @@ function findRefusal({ workload, wanted, pods, events }: Clues): string | undefi
   return event?.message ?? (condition?.status === "True" ? condition.message : undefined);
 }
 
-export function explainPod(pod: Pod, events: readonly KubeEvent[]): Text | null {
+function explainPod(pod: Pod, events: readonly KubeEvent[]): Text | null {
   const { name, uid } = pod.metadata;
   const findEvent = (reasons: RegExp): string | undefined =>
     events.find(
@@ -97,13 +108,24 @@ export function explainPod(pod: Pod, events: readonly KubeEvent[]): Text | null 
     (container) => explainExit(name, container) ?? explainWaiting(name, container) ?? [],
   );
   if (stopped !== undefined) return stopped;
-  const isRunning = pod.status?.phase === "Running";
-  const why = findEvent(isRunning ? /^Unhealthy$/ : BLOCKS_START);
-  const gate = explainReadinessGate(pod);
-  if (gate !== null || why === undefined) return gate ?? explainInit(pod);
-  return isRunning
-    ? say`pod ${name} fails its health check: ${quote(why)}`
-    : say`pod ${name} can't start: ${quote(why.replace(SANDBOX_PREAMBLE, ""))}`;
+  if (awaitsSandbox(pod)) {
+    const why = findEvent(BLOCKS_START)?.replace(SANDBOX_PREAMBLE, "");
+    return why === undefined ? null : say`pod ${name} can't start: ${quote(why)}`;
+  }
+  const waitsFor = explainInit(pod) ?? explainReadinessGate(pod);
+  const why = findEvent(/^Unhealthy$/);
+  if (waitsFor !== null || why === undefined) return waitsFor;
+  return say`pod ${name} fails its health check: ${quote(why)}`;
+}
+
+/** Volumes and the network come before any container, and again after a node's reboot. */
+function awaitsSandbox(pod: Pod): boolean {
+  const containers = listContainerStatuses(pod);
+  if (containers.some(({ state }) => state?.running !== undefined)) return false;
+  return (
+    pod.status?.phase !== "Running" ||
+    containers.some(({ state }) => LOST.has(state?.terminated?.reason ?? ""))
+  );
 }
 
 /** A scheduler that isn't running leaves no condition and no event. */
@@ -111,13 +133,13 @@ function explainScheduler({ metadata, spec }: Pod): Text | null {
   const { schedulerName = DEFAULT_SCHEDULER } = spec ?? {};
   return schedulerName === DEFAULT_SCHEDULER
     ? null
-    : say`pod ${metadata.name} waits for scheduler "${schedulerName}", which has not looked at it`;
+    : say`pod ${metadata.name} waits for scheduler "${schedulerName}", which has not placed it`;
 }
 
 /** The termination message is left out, because it can be the end of the container's log. */
 function explainExit(pod: string, { name, ready, state, lastState }: ContainerStatus): Text | null {
   const end = isBackingOff(state?.waiting?.reason) ? lastState?.terminated : state?.terminated;
-  if (ready || end?.exitCode === undefined) return null;
+  if (ready || end?.exitCode === undefined || LOST.has(end.reason ?? "")) return null;
   const code = end.reason === undefined ? `${end.exitCode}` : `${end.exitCode} (${end.reason})`;
   return say`container "${name}" of pod ${pod} ended with exit code ${code}`;
 }
@@ -137,11 +159,15 @@ function explainReadinessGate(pod: Pod): Text | null {
     : null;
 }
 
-/** Init containers start in order, and sidecars among them keep running. So the last one blocks. */
-function explainInit({ metadata, status }: Pod): Text | null {
-  const last = status?.initContainerStatuses?.findLast(({ state }) => state?.running !== undefined);
-  return status?.phase === "Pending" && last?.ready === false
-    ? say`pod ${metadata.name} waits for its init container "${last.name}"`
+/** A sidecar keeps running too, so only the condition tells which init container is not done. */
+function explainInit(pod: Pod): Text | null {
+  const { status, message = "" } = findCondition(pod, "Initialized") ?? {};
+  const incomplete = /\[(.*)\]/.exec(message)?.[1]?.split(" ") ?? [];
+  const blocking = pod.status?.initContainerStatuses?.find(
+    ({ name, state }) => state?.running !== undefined && incomplete.includes(name),
+  );
+  return status === "False" && blocking !== undefined
+    ? say`pod ${pod.metadata.name} waits for its init container "${blocking.name}"`
     : null;
 }
 

@@ -25,6 +25,14 @@ export interface StillDown {
   readonly isExcused?: true;
 }
 
+/** Why a workload lacked pods when a check failed. By the run's end, that may have been repaired. */
+export interface Shortfall extends FromMessage {
+  /** "shop/web". */
+  readonly workload: string;
+  readonly available: number;
+  readonly what: string;
+}
+
 export function describeDown(was: Working, has: number, cause: Text | null): Text {
   const what = describeState(was, has);
   return cause === null ? what : say`${what}: ${cause}`;

@@ -16,7 +16,7 @@ import type { AlarmSeen } from "./alarm.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { PathsChecked } from "./client-paths.ts";
 import type { JournaledProbePlaced, ProbeClock, ProbeSkipped } from "./customers.ts";
-import type { StillDown } from "./down.ts";
+import type { Shortfall, StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
 import type { LeasesChecked } from "./node-leases.ts";
 import type { NotChecked } from "./not-checked.ts";
@@ -394,6 +394,7 @@ export interface AssertionChecked extends FromReason {
   /** The result could not be determined. */
   readonly unclear?: true;
   readonly notChecked?: readonly NotChecked[];
+  readonly shortfall?: Shortfall;
   /** The figures behind `observed`. */
   readonly evidence?: Json;
   /** Time until the check passed, ms; null when it never did, or when that time is unknown. */

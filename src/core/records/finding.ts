@@ -29,6 +29,7 @@ export type CauseKind =
   | "preempted"
   | "restarted"
   | "readiness"
+  | "shortage"
   | "dependency";
 
 export interface Finding<Words = string> {

@@ -15,6 +15,7 @@ import { findLostLeaders, findSilentKubelets } from "./heartbeats.ts";
 import { findPodFates } from "./pod-fates.ts";
 import { findLostQuorum } from "./quorum.ts";
 import { findRejections } from "./rejections.ts";
+import { findShortages } from "./shortage.ts";
 
 /** The deepest first: each can bring about those that follow it. */
 const CAUSES: readonly FindCauses[] = [
@@ -25,6 +26,7 @@ const CAUSES: readonly FindCauses[] = [
   findSilentKubelets,
   findDnsFailures,
   findPodFates,
+  findShortages,
   findLostDependencies,
 ];
 

@@ -4,8 +4,11 @@ import { joinNames } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { findReach } from "../reach.ts";
-import { findRecovery } from "../recovery.ts";
+import { type Evidence, type FaultWindow, findRecovery } from "../recovery.ts";
 import { type Cause, type FindCauses, followsStep, isAboutService } from "./cause.ts";
+
+/** Routes and endpoints follow a new pod well within this time. */
+const MARGIN_MS = 15_000;
 
 export const findLostDependencies: FindCauses = (collected, evidence) => {
   const isAllBack = collected.down?.found.length === 0;
@@ -15,11 +18,7 @@ export const findLostDependencies: FindCauses = (collected, evidence) => {
     const { stepId } = window;
     return collected.placed.flatMap(({ probe, subject, workloads = [] }): readonly Cause[] => {
       const isSpared = workloads.length > 0 && !workloads.some((name) => hit.includes(name));
-      if (
-        !isSpared ||
-        findRecovery("serviceRestored", window, [probe], evidence).status !== "notRestored"
-      )
-        return [];
+      if (!isSpared || !outlastsPods(probe, window, evidence)) return [];
       const others = joinNames(neighboursFirst(hit, workloads));
       return [
         {
@@ -37,6 +36,15 @@ export const findLostDependencies: FindCauses = (collected, evidence) => {
     });
   });
 };
+
+/** Whether requests failed to the end, or until long after all replicas were back. */
+function outlastsPods(probe: string, window: FaultWindow, evidence: Evidence): boolean {
+  const service = findRecovery("serviceRestored", window, [probe], evidence);
+  if (service.status === "notRestored") return true;
+  const pods = findRecovery("redundancyRestored", window, [], evidence).recovery.measured;
+  const { measured } = service.recovery;
+  return pods !== null && measured !== null && measured.valueMs > pods.valueMs + MARGIN_MS;
+}
 
 /** A workload most often depends on others in its own namespace. */
 function neighboursFirst(hit: readonly string[], own: readonly string[]): readonly string[] {

@@ -8,6 +8,7 @@ import { sentence, storedEnglish } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { ownField } from "../../util/json.ts";
+import { adviseOnShortfall } from "../causes/shortage.ts";
 import type { Collected } from "../fold/collect.ts";
 import { injectionTime, resolveStepName } from "../fold/steps.ts";
 import { joinSentences, quotedList } from "../fold/words.ts";
@@ -117,7 +118,7 @@ export function checkProgress({ collected }: Checked): readonly CheckResult[] {
 
 export function checkAssertions({ collected }: Checked): readonly CheckResult[] {
   return listChecks(collected).flatMap(
-    ({ phase, title, observed, ok, unclear, params, parts }): readonly CheckResult[] => {
+    ({ phase, title, observed, ok, unclear, params, parts, shortfall }): readonly CheckResult[] => {
       if (phase === "before") return [];
       const finding = {
         kind: "check",
@@ -140,9 +141,11 @@ export function checkAssertions({ collected }: Checked): readonly CheckResult[] 
         phase === "after"
           ? say`check "${title}" failed after the drill: ${seen}`
           : say`check "${title}" failed during the drill: ${seen}`;
-      return ok
-        ? []
-        : [{ verdict: "missed", text: sentence(failure), finding: { ...finding, advice } }];
+      if (ok) return [];
+      const next = shortfall
+        ? ({ causedBy: "shortage", advice: adviseOnShortfall(shortfall) } as const)
+        : { advice };
+      return [{ verdict: "missed", text: sentence(failure), finding: { ...finding, ...next } }];
     },
   );
 }

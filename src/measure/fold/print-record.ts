@@ -47,6 +47,7 @@ export function printRecord(record: RunRecord<Text>, language: Language = ENGLIS
     guards: record.guards.map((guard) => printField(guard, "detail", language)),
     assertions: record.assertions.map(({ titleMessage, ...check }) => ({
       ...printField(check, "observed", language),
+      ...(check.shortfall && { shortfall: printField(check.shortfall, "what", language) }),
       title: print(checkTitle({ title: check.title, titleMessage })),
     })),
     objectives: record.objectives.map((objective) => printObjective(objective, name, language)),

@@ -1,16 +1,13 @@
 // Reads why workloads and nodes are down, and whether their webhooks wait for each other.
 import type { KubeClient } from "../../core/kube/client.ts";
-import { selectorMatches } from "../../core/kube/label-selector.ts";
 import {
   eventTimeMs,
   findCondition,
-  type KubeEvent,
   type Node,
-  type Pod,
   type Service,
   type Workload,
 } from "../../core/kube/objects.ts";
-import { hasPodFailed, isLive } from "../../core/kube/pod-status.ts";
+import { readClues } from "../../core/kube/read-clues.ts";
 import { type Cause, findCause, quote } from "../../core/kube/shortage-cause.ts";
 import { findFailClosedWebhooks } from "../../core/kube/webhooks.ts";
 import { describeDown } from "../../core/records/down.ts";
@@ -48,7 +45,7 @@ export async function explainShortages(
   sinceMs: number,
   signal: AbortSignal,
 ): Promise<readonly Down[]> {
-  const readOnce = memoize((namespace: string) => readNamespace(kube, namespace, sinceMs, signal));
+  const readOnce = memoize((namespace: string) => readClues(kube, { namespace }, signal));
   const examine = async ({ was, object }: Shortage): Promise<Omit<Examined, keyof Shortage>> => {
     if (was.kind === "nodes") {
       const message = findCondition(object as Node, "Ready")?.message;
@@ -57,11 +54,9 @@ export async function explainShortages(
     if (was.kind === "services")
       return { cause: { text: describeNewSelector(was, object as Service) }, serves: [] };
     const workload = object as Workload;
-    const { live, failed, events } = await readOnce(workload.metadata.namespace ?? "");
-    const isOwn = ({ metadata }: Pod): boolean =>
-      selectorMatches(workload.spec?.selector, metadata.labels);
-    const [pods = null, wanted] = [live?.filter(isOwn), workload.spec?.replicas ?? was.had];
-    const cause = findCause({ workload, wanted, pods, failed: failed?.filter(isOwn), events });
+    const { pods, events: all } = (await readOnce(workload.metadata.namespace ?? ""))(workload);
+    const events = all.filter((event) => eventTimeMs(event) >= sinceMs - CLOCK_SKEW_MS);
+    const cause = findCause({ workload, wanted: workload.spec?.replicas ?? was.had, pods, events });
     if (cause?.webhook === undefined || pods?.length !== 0) return { cause, serves: [] };
     const closed = await orUnknown(findFailClosedWebhooks(workload, kube, signal));
     return { cause, serves: (closed ?? []).flatMap(({ webhooks }) => webhooks) };
@@ -99,25 +94,4 @@ function findDeadlock(all: readonly Examined[]): readonly string[] {
     serves.map((name) => ({ name, answeredBy: was.name })),
   );
   return findCycle(new Map(refused), webhooks) ?? [];
-}
-
-async function readNamespace(
-  kube: KubeClient,
-  namespace: string,
-  sinceMs: number,
-  signal: AbortSignal,
-) {
-  const [pods, events] = await Promise.all([
-    orUnknown(kube.list<Pod>("pods", { namespace }, signal)),
-    orUnknown(kube.list<KubeEvent>("events", { namespace, fieldSelector: "type=Warning" }, signal)),
-  ]);
-  return {
-    live: pods?.items.filter(isLive),
-    failed: pods?.items.filter(
-      (pod) => hasPodFailed(pod) && Date.parse(pod.metadata.creationTimestamp ?? "") >= sinceMs,
-    ),
-    events: (events?.items ?? [])
-      .filter((event) => eventTimeMs(event) >= sinceMs - CLOCK_SKEW_MS)
-      .toSorted((a, b) => eventTimeMs(b) - eventTimeMs(a)),
-  };
 }

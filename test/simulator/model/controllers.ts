@@ -6,6 +6,7 @@ import { selectorMatches } from "../../../src/core/kube/label-selector.ts";
 import { isMirrorPod } from "../../../src/core/kube/node-bound-pods.ts";
 import { isNodeReady } from "../../../src/core/kube/node-status.ts";
 import {
+  findCondition,
   KUBE_RESOURCES,
   type KubeObject,
   type KubeResource,
@@ -226,14 +227,23 @@ export function listSchedulableNodes({ kube, etcd }: Cluster): Node[] {
     );
 }
 
+const UNSCHEDULABLE = {
+  type: "PodScheduled",
+  status: "False",
+  reason: "Unschedulable",
+  message: "0/5 nodes are available: Insufficient cpu.",
+};
+
 function schedulePods(cluster: Cluster): void {
   const load = (node: Node) => listPodsOn(cluster, node).length;
   for (const pod of cluster.kube
     .all<Pod>("pods")
     .filter(({ spec }) => spec?.nodeName === undefined)) {
     const [emptiest] = listSchedulableNodes(cluster).toSorted((a, b) => load(a) - load(b));
-    if (emptiest === undefined || load(emptiest) >= cluster.traits.podsPerNode) return;
-    update(cluster, "pods", pod, { spec: { ...pod.spec, nodeName: emptiest.metadata.name } });
+    if (emptiest !== undefined && load(emptiest) < cluster.traits.podsPerNode)
+      update(cluster, "pods", pod, { spec: { ...pod.spec, nodeName: emptiest.metadata.name } });
+    else if (findCondition(pod, "PodScheduled") === undefined)
+      update(cluster, "pods", pod, { status: { ...pod.status, conditions: [UNSCHEDULABLE] } });
   }
 }
 

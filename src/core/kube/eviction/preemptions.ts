@@ -2,9 +2,7 @@
 
 import type { KubeClient } from "../client.ts";
 import { eventTimeMs, type KubeEvent } from "../objects.ts";
-
-/** What a Deployment, a DaemonSet or a StatefulSet appends to its name to name a pod. */
-const POD_SUFFIX = /^-(([a-z0-9]{6,10}-)?[a-z0-9]{5}|\d+)$/;
+import { isNamedAfter } from "../pod-owner.ts";
 
 /** The wall time of the workload's first preemption since `sinceMs`; null if there was none. */
 export async function findPreemption(
@@ -16,10 +14,7 @@ export async function findPreemption(
   const query = { namespace: workload.namespace, fieldSelector: "reason=Preempted" };
   const { items } = await kube.list<KubeEvent>("events", query, signal);
   const times = items
-    .filter(
-      ({ involvedObject: { name = "" } = {} }) =>
-        name.startsWith(workload.name) && POD_SUFFIX.test(name.slice(workload.name.length)),
-    )
+    .filter(({ involvedObject }) => isNamedAfter(involvedObject?.name ?? "", workload.name))
     .map(eventTimeMs)
     .filter((atMs) => atMs >= sinceMs);
   return times.length === 0 ? null : Math.min(...times);

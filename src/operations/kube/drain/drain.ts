@@ -7,6 +7,7 @@ import { bestEffort } from "../../../util/attempt.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { combineDisposables } from "../../../util/combine-disposables.ts";
 import { followBudgets } from "./budgets.ts";
+import { explainShortBudgets } from "./explain-shortage.ts";
 import { LANE_TUNING, type Lanes, type LaneTuning, openLanes } from "./lanes.ts";
 import { planDrain } from "./plan.ts";
 import { followNode, type PodEviction, podEviction } from "./pods.ts";
@@ -93,8 +94,18 @@ export async function drainNodes(
     { kube, all, lanes, isOver, bell, endsMs: startedMs + options.timeoutMs, options },
     signal,
   );
+  const endedMs = monoMs();
+  // An API that doesn't answer would only delay the result.
+  const heldUp =
+    lanes.silence() === null ? all.filter(({ acceptedMs }) => acceptedMs === null) : [];
+  const shortages = await explainShortBudgets(
+    kube,
+    heldUp.filter((one) => !isOver(one)),
+    budgets,
+    signal,
+  );
   return drains.map((drain) =>
-    buildDrainResult(drain, { budgets, lanes, startedMs, endedMs: monoMs() }),
+    buildDrainResult(drain, { budgets, lanes, shortages, startedMs, endedMs }),
   );
 }
 

@@ -56,16 +56,20 @@ const UNANSWERED_MS = 3000;
 /** Maximum number of pods listed individually. */
 const MAX_LISTED = 200;
 
+interface Seen {
+  readonly budgets: Budgets;
+  readonly lanes: Lanes;
+  /** Why a pod's budget lacks healthy pods, by that pod's uid. */
+  readonly shortages: ReadonlyMap<string, string>;
+  readonly startedMs: number;
+  readonly endedMs: number;
+}
+
 export function buildDrainResult(
   { node, exists, leavers, pods, skipped }: NodeDrained,
-  seen: {
-    readonly budgets: Budgets;
-    readonly lanes: Lanes;
-    readonly startedMs: number;
-    readonly endedMs: number;
-  },
+  seen: Seen,
 ): DrainResult {
-  const { budgets, lanes, startedMs, endedMs } = seen;
+  const { budgets, startedMs, endedMs } = seen;
   const since = (atMs: number | null): number | null =>
     atMs === null ? null : Math.max(0, Math.round(atMs - startedMs));
   const left = leavers.filter(({ goneMs }) => goneMs === null);
@@ -95,7 +99,7 @@ export function buildDrainResult(
       ? []
       : left
           .slice(0, MAX_LISTED)
-          .map((one) => ({ pod: one.name, ...explainBlocked(one, pods, budgets, lanes) })),
+          .map((one) => ({ pod: one.name, ...explainBlocked(one, pods, seen) })),
     arrived: pods.arrived().slice(0, MAX_LISTED).map(objectName),
   };
 }
@@ -104,8 +108,7 @@ export function buildDrainResult(
 function explainBlocked(
   one: PodEviction,
   pods: NodePods,
-  budgets: Budgets,
-  lanes: Lanes,
+  { budgets, lanes, shortages }: Seen,
 ): Omit<BlockedPod, "pod"> {
   if (one.acceptedMs !== null) return { by: "deletion", why: explainTerminating(one, pods) };
   const guarding = budgets.guarding(one.pod);
@@ -133,9 +136,12 @@ function explainBlocked(
   const [budget] = guarding;
   if (budget === undefined || guarding.length > 1 || one.last === "again" || one.last === "busy")
     return { why: one.says ?? "its turn had not come" };
-  const advice = unhealthyAdvice(one.pod, budget);
-  const why = explainBudgetBlock(budget);
-  return { by: "budget", why: advice === "" ? why : `${why}; ${advice}` };
+  const clauses = [
+    explainBudgetBlock(budget),
+    shortages.get(one.uid),
+    unhealthyAdvice(one.pod, budget),
+  ];
+  return { by: "budget", why: clauses.filter(Boolean).join("; ") };
 }
 
 function explainTerminating({ pod }: PodEviction, pods: NodePods): string {
