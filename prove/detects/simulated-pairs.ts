@@ -189,12 +189,7 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
   pair("workloads/dns-outage", SLOW_PODS, /recovered/, "dns-back"),
   pair("dependencies/database-outage", LIVENESS_ON_DATABASE, /web-\d+ restarted/),
   pair("dependencies/registry-outage", ALWAYS_PULLS, /workloads are not available/),
-  pair(
-    "dependencies/login-outage",
-    NO_CACHE,
-    /requests from probe "customers" failed/,
-    "customers-served",
-  ),
+  pair("dependencies/login-outage", NO_CACHE, /requests to demo\/web failed/, "customers-served"),
   pair(
     "dependencies/metadata-outage",
     READINESS,
@@ -204,7 +199,7 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
   pair(
     "dependencies/upstream-dns-outage",
     NO_CACHE,
-    /requests from probe "customers" failed/,
+    /requests to demo\/web failed/,
     "customers-served",
   ),
   pair("kubernetes/apiserver-crash", NO_CHECKS, BY_UNDO, "reads-through-the-front"),
@@ -223,18 +218,13 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
     "static-pods/quorum-loss",
     "kubernetes/restore",
   ].map((playbook) =>
-    pair(playbook, REQUESTS_ON_API, /requests from probe "customers" failed/, "customers-served"),
+    pair(playbook, REQUESTS_ON_API, /requests to demo\/web failed/, "customers-served"),
   ),
   pair("kubernetes/scheduler-crash", NO_STANDBY, /but still holds the lease after .*limit/),
   pair("etcd/leader-crash", SLOW_ELECTION, /until Firedrill .* after etcd leader/, "writes-back"),
   pair("etcd/leader-freeze", SLOW_ELECTION, /until Firedrill .* after etcd leader/, "writes-back"),
   pair("kubernetes/server-crash", OLD_SELECTOR, /demo\/web has no pod left/),
-  pair(
-    "etcd/leader-stop",
-    KILLED_PODS,
-    /requests from probe "customers" failed/,
-    "customers-served",
-  ),
+  pair("etcd/leader-stop", KILLED_PODS, /requests to demo\/web failed/, "customers-served"),
   pair("etcd/leader-stop", NO_HANDOVER, /Writes recovered/, "writes-back"),
   {
     ...pair("etcd/leader-stop", PARTED_FOLLOWERS, /can't reach each other's peer port/),

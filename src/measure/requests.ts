@@ -178,12 +178,22 @@ export function countedTimelines({ spec, promise, evidence }: RequestQuery): rea
   return timelines.filter(({ series }) => !isReplicasProbe(series.type));
 }
 
+/** Completes "3 requests …": by the Service, unless several probes ask it. */
+function describeSource(probe: string, evidence: Evidence): Text {
+  const subject = evidence.placed.find((each) => each.probe === probe)?.subject;
+  const askers = evidence.placed.filter((each) => each.subject === subject);
+  return subject === undefined || askers.some((each) => each.probe !== probe)
+    ? say`from probe "${nameProbe(probe, evidence)}"`
+    : say`to ${subject}{@requests}`;
+}
+
 function describeFinding(
   { spec, promise, window, evidence }: RequestQuery,
   { series, sampled, failed, minFailed, maxFailed, lowShare, highShare }: AvailabilityFinding,
   share: number,
 ): Pick<Judged, "measured" | "measuredValue" | "bounds" | "subject"> & { readonly fact: Text } {
   const probe = nameProbe(series.probe, evidence);
+  const source = describeSource(series.probe, evidence);
   const faults = describeCountedFaults(spec, window, evidence.windows);
   switch (promise.kind) {
     case "availability": {
@@ -193,7 +203,7 @@ function describeFinding(
         const fact = say`after ${faults}, "${probe}" had all replicas ready ${shareText(share)} of the time (${limit})`;
         return { ...judged, subject: "replicas", fact };
       }
-      const fact = say`${shareText(share)} of ${counted(sampled, "request")} from probe "${probe}" succeeded after ${faults} (${limit})`;
+      const fact = say`${shareText(share)} of ${counted(sampled, "request")} ${source} succeeded after ${faults} (${limit})`;
       return { ...judged, fact };
     }
     case "failed-requests":
@@ -201,7 +211,7 @@ function describeFinding(
         measured: say`${counted(failed, "request")}`,
         measuredValue: failed,
         bounds: { low: minFailed, high: maxFailed },
-        fact: say`${failed} of ${counted(sampled, "request")} from probe "${probe}" failed after ${faults} (${say`limit ${promise.limit}`})`,
+        fact: say`${failed} of ${counted(sampled, "request")} ${source} failed after ${faults} (${say`limit ${promise.limit}`})`,
       };
     case "failed-share": {
       const measured = shareText(failed / sampled);
@@ -212,7 +222,7 @@ function describeFinding(
           low: Math.max(0, 1 - highShare - 1 / sampled),
           high: Math.min(1, 1 - lowShare + 1 / sampled),
         },
-        fact: say`${measured} of ${counted(sampled, "request")} from probe "${probe}" failed after ${faults} (${say`limit ${shareText(promise.atMost)}`})`,
+        fact: say`${measured} of ${counted(sampled, "request")} ${source} failed after ${faults} (${say`limit ${shareText(promise.atMost)}`})`,
       };
     }
     case "latency": {
@@ -233,7 +243,7 @@ function describeFinding(
           window.faultAtMs,
           countedUntilMs(spec, window),
         ).failed;
-        const fact = say`${unanswered} of ${counted(sampled, "request")} from probe "${probe}" failed after ${faults}, too many for its ${name} latency (${limit})`;
+        const fact = say`${unanswered} of ${counted(sampled, "request")} ${source} failed after ${faults}, too many for its ${name} latency (${limit})`;
         return {
           measured: say`${unanswered} of ${counted(sampled, "request")} failed`,
           measuredValue: null,

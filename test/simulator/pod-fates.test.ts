@@ -112,7 +112,7 @@ test("a restore asks the application from a server if there is no other node", a
   ]);
   const traits = { requestsNeed: "api" } as const;
   const { reasons } = await drill("kubernetes/restore", { prepare: onlyServers, traits });
-  expect(reasons[0]).toMatch(/requests from probe "customers" failed/);
+  expect(reasons[0]).toMatch(/requests to demo\/web failed/);
 });
 
 /** A workload without a Service exits with the API server, and is unready for this long. */
