@@ -54,7 +54,7 @@ export const CLAIMS: readonly Claim[] = [
       "Each pair counts once. On kubeadm, the count includes a twin that a guard refuses, and one that the playbook was changed to find. " +
       "It omits an earlier attempt on kind, in which 2 of 3 healthy runs failed on a starved machine. A cluster that can't pull the probe's image gets no requests, which can hide an outage. " +
       "A pod's loss, DNS, zones, database failovers and Velero have only simulated results. " +
-      "**Weaknesses that we haven't seen are often missed.** In four blind trials of the main drills on kubeadm, 1, 3, 3 and 2 of 6 got the right verdict with its cause, and `check` found 1, 2, 3 and 2. In the third, a member with a corrupt log never came back from its stop. In the fourth, no weakness passed, but four results lacked their cause. In two more on k3s, it was 1 and 2 of 6, and `check` found 1 and none; in the last, one weakness was harmless and one had no healthy twin. These are first scores, and are model-labelled.",
+      "**Weaknesses that we haven't seen are often missed.** In four blind trials of the main drills on kubeadm, 1, 3, 3 and 2 of 6 got the right verdict with its cause, and `check` found 1, 2, 3 and 2. In the third, a member with a corrupt log never came back from its stop. In the fourth, no weakness passed, but four results lacked their cause. A fifth was cut short on a starved machine: none of its three finished cases was right, and a healthy run failed. In two more on k3s, it was 1 and 2 of 6, and `check` found 1 and none; in the last, one weakness was harmless and one had no healthy twin. These are first scores, and are model-labelled.",
   },
   {
     title: "Listed playbooks find their weakness, in a simulator",

@@ -28,6 +28,13 @@ const WEB_PODS = {
   spec: { clusterIP: "None", selector: { app: "web" } },
 };
 
+const KEEP_ONE = {
+  apiVersion: "policy/v1",
+  kind: "PodDisruptionBudget",
+  metadata: { name: "web" },
+  spec: { minAvailable: 1, selector: { matchLabels: { app: "web" } } },
+};
+
 export const DRAIN_PAIRS: readonly RealPair<Kubeadm>[] = [
   {
     playbook: "workloads/node-drain",
@@ -54,6 +61,29 @@ export const DRAIN_PAIRS: readonly RealPair<Kubeadm>[] = [
       lab.deploy(...webService("web", 2, ON_EACH_NODE));
       using _weakness = isWeak ? restrictPods(lab) : null;
       return await drill(lab.cli, lab.target, `node=${findWebNode(lab)}`);
+    },
+  },
+  {
+    playbook: "workloads/node-drain",
+    weakness: "A quota was added, and rejects the replacement pods",
+    source: "SREGym/SREGym/issues/880",
+    says: /failed quota: memory/,
+    run: async (lab, { isWeak, drill }) => {
+      lab.deploy(...webService("web", 2, ON_EACH_NODE));
+      using _weakness = isWeak ? requireMemoryRequests(lab) : null;
+      return await drill(lab.cli, lab.target, `node=${findWebNode(lab)}`);
+    },
+  },
+  {
+    playbook: "workloads/node-drain",
+    weakness: "A budget waits for a replacement that fits on no other node",
+    source: "strimzi/strimzi-kafka-operator/pull/9482",
+    says: /allows no disruption.*can't be scheduled/,
+    run: (lab, { isWeak, drill }) => {
+      const [worker] = lab.workers;
+      const pinned = { nodeSelector: { "kubernetes.io/hostname": worker } };
+      lab.deploy(...webService("web", 2, isWeak ? pinned : preferNode(worker)), KEEP_ONE);
+      return drill(lab.cli, lab.target, `node=${worker}`);
     },
   },
   {
@@ -100,4 +130,9 @@ function findWebNode({ kubectl }: Kubeadm): string {
 function restrictPods({ kubectl }: Kubeadm): Disposable {
   kubectl(`label namespace shop ${ENFORCE}=restricted`);
   return { [Symbol.dispose]: () => void kubectl(`label namespace shop ${ENFORCE}-`) };
+}
+
+function requireMemoryRequests({ kubectl }: Kubeadm): Disposable {
+  kubectl("create quota memory --hard=requests.memory=1Gi");
+  return { [Symbol.dispose]: () => void kubectl("delete quota memory") };
 }
