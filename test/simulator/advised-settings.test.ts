@@ -113,6 +113,20 @@ async function findPlaybookRefusal(target: Target, name: string): Promise<string
   return findings.find(({ ok }) => !ok)?.detail ?? null;
 }
 
+test.each([
+  [{ isSetUp: true }, "etcd keeps its data in its pod"],
+  [{}, null],
+] as const)("a plan is refused for residue with %j: %s", async (more, refusal) => {
+  const found = {
+    kind: "data-ephemeral",
+    what: "etcd keeps its data in its pod",
+    fix: [],
+    ...more,
+  };
+  const target = { ...createTarget({ lacks: [] }), residue: async () => [found] };
+  expect(await findPlaybookRefusal(target, "etcd/leader-crash")).toBe(refusal);
+});
+
 test.each(Object.entries(SHAPES))("on %s, no advice is refused in turn", async (name, shape) => {
   const target = createTarget(shape);
   const circles: string[] = [];

@@ -7,14 +7,23 @@ import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { GuardFinding } from "./finding.ts";
 
+const guard = "clean target";
+
+/** Refuses a cluster that is set up so that any drill could harm it. Unlike leftovers, that lasts. */
+export function checkSetUp(residue: readonly Residue[]): readonly GuardFinding[] {
+  const found = harmfulResidue(residue).filter(({ isSetUp }) => isSetUp === true);
+  return found.length === 0
+    ? []
+    : [{ guard, ok: false, ...recordReason("detail", listResidue(found)) }];
+}
+
 /** A worker that the team has stopped refuses no run. */
 export function checkCleanTarget(
   { type, name }: Pick<Target, "type" | "name">,
   residue: readonly Residue[],
 ): GuardFinding {
-  const guard = "clean target";
-  const setUp = harmfulResidue(residue).filter(({ isSetUp }) => isSetUp === true);
-  if (setUp.length > 0) return { guard, ok: false, ...recordReason("detail", listResidue(setUp)) };
+  const [setUp] = checkSetUp(residue);
+  if (setUp !== undefined) return setUp;
   const leftovers = harmfulResidue(residue).filter(({ untraced }) => untraced === undefined);
   if (leftovers.length > 0) {
     const what = say`leftovers from earlier runs: ${listResidue(leftovers)}`;

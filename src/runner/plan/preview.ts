@@ -4,10 +4,12 @@ import type { Plan } from "../../core/plan.ts";
 import { sitePlan } from "../../core/sites/sites.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
+import { orUnknown } from "../../util/attempt.ts";
 import { wallNow } from "../../util/clock.ts";
 import { checkPrecautions } from "../claim.ts";
 import { previewClientPaths } from "../client-paths/survey.ts";
 import { askFeatures } from "../guards/ask-features.ts";
+import { checkSetUp } from "../guards/clean-target.ts";
 import { checkCredentials } from "../guards/credential-guards.ts";
 import {
   checkSiteCapabilities,
@@ -73,6 +75,8 @@ export async function previewRun(
   };
   const findings = [
     ...first,
+    // Leftovers may be gone when the plan is run, and the run refuses a target that it can't scan.
+    ...checkSetUp((await orUnknown(target.residue([], signal))) ?? []),
     ...(await checkEachRequires(request, view, facts, signal)),
     ...(await guardEachCluster(
       request,
