@@ -16,7 +16,7 @@ import {
 } from "./availability.ts";
 import { holdFor } from "./findings/hold-for.ts";
 import { faultText } from "./fold/fault-text.ts";
-import { nameProbe, shareText, thresholdText } from "./fold/words.ts";
+import { findOwnSubject, nameProbe, shareText, thresholdText } from "./fold/words.ts";
 import { explainDoubt, type Judged, unmeasured } from "./judged.ts";
 import {
   describeMissingSamples,
@@ -180,9 +180,8 @@ export function countedTimelines({ spec, promise, evidence }: RequestQuery): rea
 
 /** Completes "3 requests …": by the Service, unless several probes ask it. */
 function describeSource(probe: string, evidence: Evidence): Text {
-  const subject = evidence.placed.find((each) => each.probe === probe)?.subject;
-  const askers = evidence.placed.filter((each) => each.subject === subject);
-  return subject === undefined || askers.some((each) => each.probe !== probe)
+  const subject = findOwnSubject(probe, evidence);
+  return subject === null
     ? say`from probe "${nameProbe(probe, evidence)}"`
     : say`to ${subject}{@requests}`;
 }

@@ -263,3 +263,11 @@ test("an outage that outlasts the undo is not called undone", async () => {
     /not over when the probes stopped\..* The fault itself was undone/,
   );
 });
+
+test("no finding quotes the id that Firedrill gave a Service's probe", async () => {
+  const { events } = await drill("workloads/node-drain", STALE_UPSTREAM);
+  const { findings, verdict } = printedRun(events, { head: "", problem: null });
+  const words = [verdict, ...(findings ?? []).flatMap(({ subject, what }) => [subject, what])];
+  expect(events.some(({ data }) => JSON.stringify(data).includes("customers@"))).toBe(true);
+  expect(words.filter((each) => each.includes("customers"))).toEqual([]);
+});

@@ -12,6 +12,7 @@ import { describeUntilUndo } from "../credit/until-undo.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { restoresSnapshot } from "../fold/steps.ts";
+import { findOwnSubject, nameProbe } from "../fold/words.ts";
 import { blocksPass } from "../harms/judge.ts";
 import { describeHarmTime, nameWatchedHarm } from "../harms/watched.ts";
 import type { Evidence } from "../recovery.ts";
@@ -34,6 +35,8 @@ export function harmDrafts(harms: readonly Settled[], run: HarmedRun): readonly 
   const open = harms.filter(
     ({ status, subject }) => status !== "judged" && status !== "fault" && !onlookers.has(subject),
   );
+  const nameSufferer = ({ subject }: Settled): string =>
+    findOwnSubject(subject, collected) ?? declaredProbe(subject);
   // One outage reaches several probes.
   const events = groupBy(
     open.toSorted((a, b) => b.durationMs - a.durationMs),
@@ -49,7 +52,7 @@ export function harmDrafts(harms: readonly Settled[], run: HarmedRun): readonly 
       verdict: null,
       sufferer: worst.subject,
       ...(worst.step !== undefined && { steps: [worst.step] }),
-      ...describeHarm(worst, abbreviateList(subjects, 1)),
+      ...describeHarm(worst, abbreviateList([...new Set(same.map(nameSufferer))], 1)),
       ...describeLongest(worst, run),
     };
     if (worst.status === "failed") return { ...draft, verdict: "missed", limit: say`none allowed` };
@@ -93,17 +96,18 @@ function describeLongest(harm: Settled, { evidence, impacts }: HarmedRun): Parti
   const window = evidence.windows.find(({ stepId }) => stepId === harm.step);
   if (harm.kind !== "outage" || harm.lasts || longest === undefined || window === undefined)
     return {};
+  const probe = nameProbe(harm.subject, evidence);
   const total = formatDuration(longest.durationMs);
   if (longest.toMs === null)
     return {
-      what: say`Probe "${harm.subject}" was down for at least ${total} after ${faultText(window)}.`,
+      what: say`Probe "${probe}" was down for at least ${total} after ${faultText(window)}.`,
       figure: say`at least ${total}`,
     };
-  const what = describeUntilUndo(say`probe "${harm.subject}" was down`, longest, evidence);
+  const what = describeUntilUndo(say`probe "${probe}" was down`, longest, evidence);
   if (what !== null) return { what, figure: say`${total}, ended by the undo` };
   if (own.length === 1) return {};
   return {
-    what: say`Probe "${harm.subject}" was interrupted ${own.length} times after ${faultText(window)}, for up to ${total}.`,
+    what: say`Probe "${probe}" was interrupted ${own.length} times after ${faultText(window)}, for up to ${total}.`,
     figure: say`${total} (longest of ${own.length})`,
   };
 }

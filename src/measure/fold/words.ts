@@ -2,6 +2,7 @@
 
 import type { RecoveryKind } from "../../core/fields.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
+import { declaredProbe, type ProbePlaced } from "../../core/records/customers.ts";
 import type { SentinelCheck } from "../../core/records/event.ts";
 import type { Measured } from "../../core/records/record.ts";
 import { concat } from "../../text/layout.ts";
@@ -89,11 +90,21 @@ export function joinSentences(first: Text, next: Text): Text {
 export interface ProbeNaming {
   /** What sentences call a probe, by its id, if not by that id. */
   readonly probeNames?: ReadonlyMap<string, string> | undefined;
+  readonly placed?: readonly ProbePlaced[];
 }
 
-/** The name under which a sentence quotes a probe. */
-export function nameProbe(probe: string, { probeNames }: ProbeNaming): string {
-  return probeNames?.get(probe) ?? probe;
+/** The name under which a sentence quotes a probe. An id that Firedrill made up gives way to its Service. */
+export function nameProbe(probe: string, naming: ProbeNaming): string {
+  const isDeclared = declaredProbe(probe) === probe;
+  return (
+    naming.probeNames?.get(probe) ?? (isDeclared ? null : findOwnSubject(probe, naming)) ?? probe
+  );
+}
+
+/** The Service that a probe asks, unless another probe asks it too. */
+export function findOwnSubject(probe: string, { placed = [] }: ProbeNaming): string | null {
+  const subject = placed.find((each) => each.probe === probe)?.subject ?? null;
+  return placed.some((each) => each.subject === subject && each.probe !== probe) ? null : subject;
 }
 
 /** Lists up to three quoted names, then the number of others. */

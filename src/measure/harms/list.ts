@@ -16,7 +16,7 @@ import { findSurvivalUndo } from "../credit/recoverer.ts";
 import { type Episode, traceCourse } from "../episodes.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
-import { describeRevisionRegression } from "../fold/words.ts";
+import { describeRevisionRegression, nameProbe } from "../fold/words.ts";
 import { dataLedgerFailures, dataLedgerFinding } from "../ledgers.ts";
 import { type Evidence, type FaultWindow, holdQuery, pickTimelines } from "../recovery.ts";
 import { outageThresholdMs } from "../threshold.ts";
@@ -60,6 +60,7 @@ function findInterruptions(
   );
   const count = tallyRequests(timeline.series, window.faultAtMs - everyMs, endMs).failed;
   const harm = { subject: probe, step: window.stepId, durationMs, count };
+  const name = nameProbe(probe, evidence);
   const fault = faultText(window);
   const isLastFault = endMs < window.untilMs;
   if (
@@ -67,12 +68,12 @@ function findInterruptions(
     isFailingAtEnd(timeline, last, evidence) &&
     hasWaited(seen, timeline, evidence)
   ) {
-    const summary = say`Probe "${probe}" was still failing ${formatDuration(endMs - window.faultAtMs)} after ${fault}.`;
+    const summary = say`Probe "${name}" was still failing ${formatDuration(endMs - window.faultAtMs)} after ${fault}.`;
     return [{ ...harm, kind: "outage", lasts: true, summary }];
   }
   const undoAtMs = findSurvivalUndo(window);
   if (undoAtMs !== undefined && wasFailingAt(timeline, window.faultAtMs, undoAtMs)) {
-    const summary = say`Probe "${probe}" was failing until Firedrill's undo, ${formatDuration(undoAtMs - window.faultAtMs)} after ${fault}.`;
+    const summary = say`Probe "${name}" was failing until Firedrill's undo, ${formatDuration(undoAtMs - window.faultAtMs)} after ${fault}.`;
     return [{ ...harm, kind: "outage", untilUndo: true, summary }];
   }
   const isLong = ({ fromMs, durationMs: ms }: Gap): boolean =>
@@ -83,7 +84,7 @@ function findInterruptions(
         ...harm,
         kind: "failed-requests",
         summary: sentence(
-          say`${counted(count, "request")} from probe "${probe}" failed after ${fault}`,
+          say`${counted(count, "request")} from probe "${name}" failed after ${fault}`,
         ),
       },
     ];
@@ -93,7 +94,7 @@ function findInterruptions(
     {
       ...harm,
       kind: "outage",
-      summary: say`Probe "${probe}" was interrupted for ${time} after ${fault}.`,
+      summary: say`Probe "${name}" was interrupted for ${time} after ${fault}.`,
     },
   ];
 }
