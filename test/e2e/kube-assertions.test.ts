@@ -27,7 +27,10 @@ const signal = AbortSignal.timeout(600_000);
 const RELAXED_PARAMS: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   events: { atMost: 10_000 },
   "api-latency": { p99: "30s" },
+  "drain-complete": { from: "Drain" },
 };
+/** The output of a drain that moved web's pods away from a node. */
+const DRAINED = { node: "emptied", uids: [], owners: ["demo/web"], jobs: [] };
 const missing = await whyNoKubernetes();
 let lab: KubeLab;
 let target: Target;
@@ -111,6 +114,7 @@ test("all Kubernetes assertions pass on a healthy control plane", {
       if (tries > 0) await pause(250);
       finding = await runCheck(target, id, params, {
         baseline,
+        output: () => DRAINED,
         ...(following === undefined ? {} : { followed: following.seen() }),
       });
     }
