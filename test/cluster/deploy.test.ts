@@ -79,6 +79,32 @@ describe("--deploy", needs((await whyNoKind()) ?? missingPrograms("helm", "kubec
     expect(await refuse(cli, flags)).toContain(message);
   });
 
+  test("lists what a new cluster would lack, and warns of what need not stop a pod", async () => {
+    await using cli = tempCli();
+    write(cli, {
+      "chart/Chart.yaml": CHART_FILE,
+      "chart/templates/a.yaml": `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  template:
+    spec:
+      nodeSelector: { pool: web }
+      imagePullSecrets: [{ name: hub }]
+      containers: [{ name: web, image: "web:1", envFrom: [{ secretRef: { name: db } }] }]
+{{- if .Capabilities.APIVersions.Has "policy/v1beta1" }}
+---
+{ apiVersion: policy/v1beta1, kind: PodSecurityPolicy, metadata: { name: web } }
+{{- end }}
+`,
+    });
+    const args = ["run", "--target", "kind", "--deploy", "chart", "suites/application"];
+    const { code, stdout, stderr } = await cli.run(args, { cwd: cli.dir });
+    expect([code, stdout], stderr).toEqual([2, expect.stringMatching(/warning: .*default\/hub/s)]);
+    expect(stderr).toMatch(/3 problems.*default\/db.*label pool=web.*no Service/s);
+    expect(stderr).not.toMatch(/hub|v1beta1/);
+  });
+
   test("secret values reach the chart, but no message and no argument of helm", async () => {
     await using cli = tempCli();
     const spy = `#!/bin/sh\necho "$* $HELM_KUBEAPISERVER" >>${cli.dir}/calls\nPATH=\${PATH#*:} exec helm "$@"\n`;

@@ -40,6 +40,22 @@ export async function failsAtLookup(chart: string, stderr: string): Promise<bool
   return (await readTemplates(chart, isSuspect)).some((text) => LOOKUP.test(text));
 }
 
+export interface ClusterQuestions {
+  readonly apis: boolean;
+  readonly objects: boolean;
+}
+
+/** What a chart may ask the cluster while it renders. A packed dependency isn't read, so it may ask anything. */
+export async function findClusterQuestions(chart: string): Promise<ClusterQuestions> {
+  if (isFolder(chart) && (await glob("**/charts/*.tgz", { cwd: chart })).length > 0)
+    return { apis: true, objects: true };
+  const templates = await readTemplates(chart, (file) => file.includes("templates/"));
+  return {
+    apis: templates.some((text) => text.includes(".Capabilities")),
+    objects: templates.some((text) => LOOKUP.test(text)),
+  };
+}
+
 async function readTemplates(
   chart: string,
   isWanted: (file: string) => boolean,

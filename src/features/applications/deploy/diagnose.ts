@@ -66,7 +66,7 @@ function describeTrouble({ name, pod, trouble }: Waiting, message: string): SetU
     case "config":
       return {
         what: say`${name} can't start container "${container}": ${message}`,
-        advice: say`deploy the Secret or ConfigMap that it needs, or correct its settings`,
+        advice: say`deploy the Secret or ConfigMap that it needs with test values, never a real login, or correct its settings`,
       };
     case "crash":
       return {

@@ -21,6 +21,9 @@ export interface Manifests {
   readonly problems: readonly SetUpProblem[];
 }
 
+/** Such as `{name}-web` or `<% if … %>`, which are not valid YAML. */
+const PLACEHOLDER = /<%|\{\w+\}|^\s*\$\w+\s*$/m;
+
 const RENDER_COMMANDS: Readonly<Record<string, string>> = {
   "Docker Compose": "kompose convert",
   Helmfile: "helmfile template",
@@ -101,7 +104,7 @@ function isManifestObject(value: unknown): value is ManifestObject {
 }
 
 function describeBadDocument(place: string, source: string, value: unknown): SetUpProblem {
-  if (source.includes("{{"))
+  if (source.includes("{{") || (value === undefined && PLACEHOLDER.test(source)))
     return {
       what: say`${place} is a template, not a manifest`,
       advice: say`render it first, and deploy the result`,

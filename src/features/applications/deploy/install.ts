@@ -13,7 +13,7 @@ import {
   type ManifestObject,
   splitDocuments,
 } from "./documents.ts";
-import { describeUndefinedKind } from "./prepare.ts";
+import { describeUndefinedKind } from "./missing/kinds.ts";
 import { blameOldRelease, type SetUpProblem, setUpError } from "./problems.ts";
 import { lastLines, type ProgramOutput, runProgram } from "./programs.ts";
 import type { Rendered } from "./render.ts";

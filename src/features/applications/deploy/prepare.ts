@@ -5,29 +5,24 @@ import type { DeploySpec } from "../../../core/application/deploy.ts";
 import { isSystemNamespace } from "../../../core/kube/workload-status.ts";
 import type { NeededProgram } from "../../../system/requirements.ts";
 import { say } from "../../../text/say.ts";
-import { ownField } from "../../../util/json.ts";
-import {
-  apiGroup,
-  isCustomResource,
-  isDefinition,
-  listAllObjects,
-  listContainers,
-  type ManifestObject,
-} from "./documents.ts";
+import { isCustomResource, listAllObjects, listContainers } from "./documents.ts";
 import { hasMovingTag, isSameImage } from "./image-name.ts";
+import { findMissing } from "./missing/find-missing.ts";
 import type { SetUpProblem } from "./problems.ts";
 import { type Rendered, renderSource, resolveSource } from "./render.ts";
 
 export interface PrepareOptions {
   readonly cwd: string;
   readonly kubeVersion: string | null;
-  /** The cluster doesn't exist yet, so it has nothing but these sources. */
-  readonly isNewCluster: boolean;
+  /** The text of the configuration, if the cluster doesn't exist yet and so has only these sources. */
+  readonly kindConfig: string | null;
 }
 
 export interface PreparedSources {
   readonly sources: readonly Rendered[];
   readonly problems: readonly SetUpProblem[];
+  /** What is missing, but need not stop a pod. */
+  readonly warnings: readonly SetUpProblem[];
 }
 
 const PROGRAMS = {
@@ -77,9 +72,10 @@ export function mayTolerateTaints(sources: readonly Rendered[]): boolean {
 
 export async function prepareSources(
   spec: DeploySpec,
-  { cwd, kubeVersion, isNewCluster }: PrepareOptions,
+  { cwd, kubeVersion, kindConfig }: PrepareOptions,
   signal: AbortSignal,
 ): Promise<PreparedSources> {
+  const isNewCluster = kindConfig !== null;
   const sources = await Promise.all(
     spec.sources.map((source, index) =>
       renderSource(
@@ -90,13 +86,15 @@ export async function prepareSources(
     ),
   );
   const isComplete = isNewCluster && sources.every(({ documents }) => documents.length > 0);
+  const isUpgrade = (spec.upgradeFrom?.length ?? 0) > 0;
+  const missing = findMissing(sources, { kubeVersion, kindConfig, images: spec.images, isUpgrade });
   const problems = [
     ...sources.flatMap((source) => source.problems),
     ...sources.flatMap((source) => checkPullPolicies(source, spec.images)),
-    ...(isComplete ? checkDefinitions(sources) : []),
+    ...missing.filter(({ isCertain }) => isCertain),
     ...(isComplete && spec.needsService === true ? checkServices(sources) : []),
   ];
-  return { sources, problems };
+  return { sources, problems, warnings: missing.filter(({ isCertain }) => !isCertain) };
 }
 
 /**
@@ -118,40 +116,6 @@ function checkPullPolicies(
       };
     }),
   );
-}
-
-function checkDefinitions(sources: readonly Rendered[]): readonly SetUpProblem[] {
-  const defined = sources.map(
-    ({ documents }) => new Set(listAllObjects(documents).filter(isDefinition).map(definedKind)),
-  );
-  return sources.flatMap(({ label, documents }, index) => {
-    const used = listAllObjects(documents).filter(isCustomResource);
-    const kinds = new Set(used.map((object) => `${object.kind}.${apiGroup(object)}`));
-    return [...kinds].flatMap((kind): readonly SetUpProblem[] => {
-      const definedAt = defined.findIndex((each) => each.has(kind));
-      const later = definedAt > index ? sources[definedAt] : undefined;
-      if (later !== undefined)
-        return [
-          {
-            what: say`"${label}" uses ${kind} before "${later.label}" defines it`,
-            advice: say`deploy "${later.label}" first`,
-          },
-        ];
-      // An operator from an earlier source may add definitions when it starts.
-      return definedAt === -1 && index === 0 ? [describeUndefinedKind(label, kind)] : [];
-    });
-  });
-}
-
-export function describeUndefinedKind(label: string, kind: string): SetUpProblem {
-  return {
-    what: say`"${label}" uses ${kind}, which the cluster does not know`,
-    advice: say`deploy its CustomResourceDefinition first, or turn that object off in the chart's values`,
-  };
-}
-
-function definedKind({ spec }: ManifestObject): string {
-  return `${String(ownField(ownField(spec, "names"), "kind"))}.${String(ownField(spec, "group"))}`;
 }
 
 function checkServices(sources: readonly Rendered[]): readonly SetUpProblem[] {

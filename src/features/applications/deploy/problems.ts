@@ -2,6 +2,7 @@
 // are never a verdict.
 import { createError, type FiredrillError } from "../../../core/errors.ts";
 import { concat, joinWith } from "../../../text/layout.ts";
+import { joinTexts } from "../../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../../text/say.ts";
 
 export interface SetUpProblem {
@@ -28,6 +29,12 @@ export function setUpError(
   const more = problems.length - shown.length;
   const lines = [heading, ...shown, ...(more > 0 ? [concat`  ${say`and ${more} more`}`] : [])];
   return createError(code, say`${joinWith(lines, "\n")}`);
+}
+
+/** One line, because progress is printed line by line. */
+export function describeWarning({ what, details = [], advice }: SetUpProblem): Text {
+  if (details.length === 0) return say`warning: ${what}; ${advice}`;
+  return say`warning: ${what} ${joinTexts(details.slice(0, MAX_PROBLEMS), ";")}`;
 }
 
 export function blameOldRelease(problem: SetUpProblem): SetUpProblem {

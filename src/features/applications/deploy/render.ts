@@ -17,7 +17,12 @@ import {
   findChartFlags,
 } from "./advice.ts";
 import { findChartSecrets, readChartName, runHelm } from "./chart.ts";
-import { failsAtLookup, listBuiltInKinds } from "./cluster-questions.ts";
+import {
+  type ClusterQuestions,
+  failsAtLookup,
+  findClusterQuestions,
+  listBuiltInKinds,
+} from "./cluster-questions.ts";
 import { listAllObjects, type Manifests, readManifestFile, splitDocuments } from "./documents.ts";
 import type { SetUpProblem } from "./problems.ts";
 import { lastLines, runProgram } from "./programs.ts";
@@ -39,6 +44,8 @@ export interface Source extends DeploySource {
 export interface Rendered extends Source, Manifests {
   /** A chart's name and version. */
   readonly chart?: string;
+  /** On the cluster, such a chart may render other objects than `documents`. */
+  readonly asks?: ClusterQuestions;
   readonly secrets: readonly string[];
 }
 
@@ -247,7 +254,8 @@ async function renderChart(
   if (!output.ok && !needsCluster) return refuse(output.stderr);
   const { documents } = splitDocuments(output.stdout, source.label);
   const secrets = [...valueSecrets, ...findManifestSecrets(listAllObjects(documents))];
-  return { ...chart, documents, problems: [], secrets };
+  const asks = await findClusterQuestions(source.path);
+  return { ...chart, documents, problems: [], secrets, asks };
 }
 
 function describeRenderFailure({ label }: Source, stderr: string): SetUpProblem {

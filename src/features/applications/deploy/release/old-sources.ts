@@ -20,7 +20,8 @@ export async function prepareOldSources(
   const shared = spec.sources.length - upgradeFrom.length;
   if (shared < 0) {
     const what = say`the old release has more sources than the new one`;
-    return { sources: [], problems: [{ what, advice: say`give each --upgrade-from a --deploy` }] };
+    const advice = say`give each --upgrade-from a --deploy`;
+    return { sources: [], problems: [{ what, advice }], warnings: [] };
   }
   const sources = spec.sources.map((source, index) => {
     const old = upgradeFrom[index - shared];
@@ -29,13 +30,15 @@ export async function prepareOldSources(
     const release = old.release ?? (isChart ? next.sources[index]?.release : null) ?? null;
     return { ...old, namespace: old.namespace ?? source.namespace, release };
   });
-  const old = await prepareSources({ ...spec, sources }, options, signal);
+  const old = await prepareSources({ ...spec, sources, upgradeFrom: [] }, options, signal);
   const known = new Set(next.problems.map(({ what }) => messageText(what)));
   const problems = [
     ...old.problems.filter(({ what }) => !known.has(messageText(what))).map(blameOldRelease),
     ...old.sources.flatMap((source, index) => checkPair(source, next.sources[index] ?? source)),
   ];
-  return { sources: old.sources, problems };
+  const told = new Set(next.warnings.map(({ what }) => messageText(what)));
+  const warnings = old.warnings.filter(({ what }) => !told.has(messageText(what)));
+  return { sources: old.sources, problems, warnings: warnings.map(blameOldRelease) };
 }
 
 function checkPair(old: Rendered, next: Rendered): readonly SetUpProblem[] {

@@ -17,6 +17,7 @@ import { createObject, untilNodesReady } from "../../../../operations/kube/fill.
 import type { Manifest } from "../../../../operations/kube/sample-workloads.ts";
 import { requirePrograms } from "../../../../system/requirements.ts";
 import { kindContainers, unknownCluster } from "../../../../targets/kind/cluster.ts";
+import { configText } from "../../../../targets/kind/config.ts";
 import {
   bringsOwnNetwork,
   type CreateKindOptions,
@@ -39,7 +40,7 @@ import {
   type PrepareOptions,
   prepareSources,
 } from "../../deploy/prepare.ts";
-import { setUpError } from "../../deploy/problems.ts";
+import { describeWarning, setUpError } from "../../deploy/problems.ts";
 import { prepareOldSources } from "../../deploy/release/old-sources.ts";
 import type { Rendered } from "../../deploy/render.ts";
 import {
@@ -94,7 +95,8 @@ export async function createAndDeploy(
   const programs = listNeededPrograms(spec, cwd);
   await checkKind({ ...options, programs }, spec.sources.length > 0, signal);
   const kubeVersion = /:v(\d+\.\d+\.\d+)/.exec(image ?? "")?.[1] ?? null;
-  const deployment = await prepare(spec, { cwd, kubeVersion, isNewCluster: true }, signal);
+  const kindConfig = configText(options.configFile);
+  const deployment = await prepare(spec, { cwd, kubeVersion, kindConfig, onProgress }, signal);
   const hasImages = await createWithImages(options, deployment, signal);
   try {
     const hasNetwork = !bringsOwnNetwork(options.configFile);
@@ -176,7 +178,11 @@ export async function deployToExisting(
       say`use a disposable cluster: --target kind`,
     );
   await requirePrograms(listNeededPrograms(spec, cwd));
-  const deployment = await prepare(spec, { cwd, kubeVersion: null, isNewCluster: false }, signal);
+  const deployment = await prepare(
+    spec,
+    { cwd, kubeVersion: null, kindConfig: null, onProgress },
+    signal,
+  );
   const destination = { home, name, relay: relayMode(env), hasNetwork: false, onProgress };
   return await deploy(deployment, destination, signal);
 }
@@ -187,11 +193,12 @@ export async function deployToExisting(
  */
 async function prepare(
   spec: DeploySpec,
-  options: PrepareOptions,
+  options: PrepareOptions & Pick<Destination, "onProgress">,
   signal: AbortSignal,
 ): Promise<Deployment> {
   const needsProbeImage =
-    options.isNewCluster && !spec.images.some((name) => isSameImage(name, IMAGES.serviceProbe));
+    options.kindConfig !== null &&
+    !spec.images.some((name) => isSameImage(name, IMAGES.serviceProbe));
   const [wanted, probeImage, ...images] = await Promise.all([
     prepareSources(spec, options, signal),
     needsProbeImage ? findImage(IMAGES.serviceProbe, options.cwd, signal) : null,
@@ -199,6 +206,8 @@ async function prepare(
   ]);
   const upgraded = spec.upgradeFrom?.length ?? 0;
   const old = upgraded === 0 ? null : await prepareOldSources(spec, wanted, options, signal);
+  for (const warning of [...wanted.warnings, ...(old?.warnings ?? [])])
+    options.onProgress(describeWarning(warning));
   const problems = [...wanted.problems, ...(old?.problems ?? [])];
   const missing = spec.images.filter((_name, index) => images[index] === null);
   if (problems.length + missing.length > 0)
