@@ -83,7 +83,11 @@ function find(sources: object[][], surroundings = {}, source = {}) {
 }
 
 test.each([
-  ["a Secret", [needsDb()], /^refused: .* Secret: shop\/db, for Deployment "web": with url$/],
+  [
+    "a Secret",
+    [needsDb()],
+    /^refused: .* Secret objects: shop\/db, for Deployment "web": with url$/,
+  ],
   ["a key", [needsDb(), object("Secret", "db")], /^refused: .* it exists, so add url to it$/],
   [
     "a Secret elsewhere",
@@ -96,7 +100,7 @@ test.each([
   [
     "a projected ConfigMap",
     [mounting({ projected: { sources: [{ configMap: { name: "c" } }] } })],
-    /^refused: .* ConfigMap: shop\/c/,
+    /^refused: .* ConfigMap objects: shop\/c/,
   ],
   [
     "an imported ConfigMap",
@@ -106,15 +110,19 @@ test.each([
   [
     "an account",
     [workload({ serviceAccountName: "irsa" })],
-    /^refused: .* ServiceAccount: shop\/irsa/,
+    /^refused: .* ServiceAccount objects: shop\/irsa/,
   ],
   [
     "a priority class",
     [workload({ priorityClassName: "high" })],
-    /^refused: .* PriorityClass: high/,
+    /^refused: .* PriorityClass objects: high/,
   ],
-  ["a volume's driver", [mounting({ csi: { driver: "vault" } })], /^refused: .* CSIDriver: vault/],
-  ["a claim", claiming({}).slice(0, 1), /^refused: .* PersistentVolumeClaim: shop\/data/],
+  [
+    "a volume's driver",
+    [mounting({ csi: { driver: "vault" } })],
+    /^refused: .* CSIDriver objects: vault/,
+  ],
+  ["a claim", claiming({}).slice(0, 1), /^refused: .* PersistentVolumeClaim objects: shop\/data/],
   ["a CronJob's Secret", [needsDb({ kind: "CronJob" })], /^warning:/],
   ["the Secret of no replica", [needsDb({ own: { replicas: 0 } })], /^warning:/],
   ["a Secret that a hook may create", [needsDb(), role("secrets")], /^warning:/],

@@ -85,8 +85,8 @@ export function findMissingObjects(
       {
         isCertain: isRefused,
         what: isRefused
-          ? say`pods can't start without these objects of kind ${kind}:`
-          : say`pods name these objects of kind ${kind}, but may start without them, or a hook or an operator may create them:`,
+          ? say`pods can't start without these ${kind} objects:`
+          : say`pods name these ${kind} objects, but may start without them, or a hook or an operator may create them:`,
         details: objects.flatMap(describeGaps),
         advice: objects.flat().some(({ lacksKeys, late }) => !lacksKeys && late === undefined)
           ? KINDS[kind].advice
