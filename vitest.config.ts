@@ -65,6 +65,7 @@ export const SUITES: readonly Suite[] = [
   ...[
     "cluster",
     "kind",
+    "drafts",
     "releases",
     "ssh",
     "pod",

@@ -23,6 +23,7 @@ export const NAVIGATION: Navigation = {
     },
     "Drill a pull request": {
       "From a chart to a verdict": "docs/guides/pull-requests.md",
+      "Secrets, databases and your own image": "docs/guides/stand-ins.md",
       "The application suite": "docs/guides/application.md",
       "Upgrades and lost writes": "docs/guides/upgrades.md",
     },
@@ -52,6 +53,7 @@ export const NAVIGATION: Navigation = {
     "Command line": "docs/reference/cli.md",
     "Library API": "docs/reference/api.md",
     Targets: "docs/reference/targets.md",
+    "Images, stand-ins and the seal": "docs/reference/deploying.md",
     "Readiness checks": "docs/reference/checks.md",
     Errors: "docs/reference/errors.md",
     "Errors and secrets in reports": "docs/reference/evidence.md",

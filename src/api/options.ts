@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { BASELINE_RUNS } from "../app/baseline-runs.ts";
 import { createError } from "../core/errors.ts";
-import { checkUpgradeFrom, deployFields } from "../playbook/schema/deploy.ts";
+import { checkDeployFields, deployFields } from "../playbook/schema/deploy.ts";
 import { say } from "../text/say.ts";
 
 const text = z.string().min(1);
@@ -37,7 +37,7 @@ export const OPTIONS = {
       baselineBranch: optional,
       baselineRuns: z.int().min(BASELINE_RUNS.min).max(BASELINE_RUNS.max).optional(),
     })
-    .superRefine(checkUpgradeFrom),
+    .superRefine(checkDeployFields),
   recover: z.strictObject({ run: optional, target: optional, reports: optional }),
   verify: z.strictObject({
     run: text,

@@ -79,6 +79,16 @@ export interface RunOptions extends Omit<PlanOptions, "out"> {
   readonly upgradeFrom?: readonly (string | Pick<DeploySource, "path" | "values" | "set">)[];
   /** For kind: images of the local Docker, or .tar files. */
   readonly loadImages?: readonly string[];
+  /** For kind: for an image's name in the manifests, the local image that runs instead. */
+  readonly replaceImages?: Readonly<Record<string, string>>;
+  /** The same for `upgradeFrom`. */
+  readonly replaceOldImages?: Readonly<Record<string, string>>;
+  /** For kind: manifests that replace what only your own clusters have. */
+  readonly standIns?: readonly string[];
+  /** For kind: pods can reach nothing outside the cluster but `allowHosts`. */
+  readonly sealed?: boolean;
+  /** Such as "api.example.com:443". */
+  readonly allowHosts?: readonly string[];
   /** Such as "10m". */
   readonly deployTimeout?: string;
   /** A saved plan. Its approval is read from beside it. */

@@ -1,9 +1,11 @@
 // Flags that deploy a team's application to a kind cluster.
 
+import { ALLOWED_HOST_FORM, parseAllowedHost } from "../core/application/allowed-host.ts";
 import {
   DEPLOY_FLAGS,
   type DeploySource,
   type DeploySpec,
+  type ImageMap,
   UPGRADE_FLAGS,
 } from "../core/application/deploy.ts";
 import { completeOldSources, findInheritedImage } from "../core/application/old-release.ts";
@@ -53,6 +55,19 @@ export const DEPLOY_OPTIONS: readonly OptionHelp[] = [
     description: "kind: copy an image of the local Docker, or a .tar file, to the nodes",
   },
   {
+    flag: "replace-image",
+    value: "NAME=IMAGE",
+    multiple: true,
+    description: "kind: run this local image wherever the manifests name NAME, with any tag",
+  },
+  { flag: "sealed", description: "kind: let pods reach nothing outside the cluster" },
+  {
+    flag: "allow-host",
+    value: "HOST:PORT",
+    multiple: true,
+    description: "an exception to --sealed",
+  },
+  {
     flag: "deploy-timeout",
     value: "DURATION",
     description: "give up on a deployment when no further pod has become ready for this long",
@@ -79,12 +94,21 @@ export const UPGRADE_OPTIONS: readonly OptionHelp[] = [
     multiple: true,
     description: "a value for that old chart, instead of --helm-set",
   },
+  {
+    flag: "from-replace-image",
+    value: "NAME=IMAGE",
+    multiple: true,
+    description: "as --replace-image, for the old release",
+  },
 ];
 
 const SOURCE_FLAGS: readonly string[] = ["values", "helm-set", "release", "namespace"];
 
 /** Parses the flags into a spec. Undefined if none of them is given. */
-export function deployFlags(options: ParsedOptions): DeploySpec | undefined {
+export function deployFlags(
+  options: ParsedOptions,
+  { isSealed = options.on("sealed") } = {},
+): DeploySpec | undefined {
   if (![...DEPLOY_FLAGS, ...UPGRADE_FLAGS].some(options.on)) return undefined;
   const stray = SOURCE_FLAGS.find(options.on);
   if (stray !== undefined && !options.on("deploy"))
@@ -98,8 +122,37 @@ export function deployFlags(options: ParsedOptions): DeploySpec | undefined {
     sources,
     ...(UPGRADE_FLAGS.some(options.on) && { upgradeFrom: readOldSources(options, sources) }),
     images: options.list("load-image"),
+    ...(options.on("replace-image") && { replaceImages: readImageMap(options, "replace-image") }),
+    ...(options.on("from-replace-image") && {
+      replaceOldImages: readImageMap(options, "from-replace-image"),
+    }),
+    ...readSeal(options, isSealed),
     withinMs: timeoutFlag(options.text("deploy-timeout")),
   };
+}
+
+function readImageMap(options: ParsedOptions, flag: string): ImageMap {
+  return Object.fromEntries(
+    options.list(flag).map((pair) => {
+      const [, name, image] = /^([^=]+)=([^=]+)$/.exec(pair) ?? [];
+      if (name !== undefined && image !== undefined) return [name, image];
+      throw createError(
+        "USAGE",
+        say`--${flag} "${pair}" is not a name in the manifests and a local image`,
+        say`for example: --${flag} ghcr.io/acme/shop=shop:dev`,
+      );
+    }),
+  );
+}
+
+function readSeal(options: ParsedOptions, isSealed: boolean): Pick<DeploySpec, "seal"> {
+  const allowedHosts = options.list("allow-host");
+  const bad = allowedHosts.find((each) => parseAllowedHost(each) === null);
+  if (bad !== undefined)
+    throw createError("USAGE", say`--allow-host "${bad}" is not ${ALLOWED_HOST_FORM}`);
+  if (isSealed) return { seal: { allowedHosts } };
+  if (allowedHosts.length === 0) return {};
+  throw createError("USAGE", say`--allow-host is an exception to a seal`, say`add --sealed`);
 }
 
 /** A setting belongs to the last `owner` flag before it, or else to the first. */

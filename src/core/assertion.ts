@@ -51,7 +51,7 @@ export interface Finding extends FromReason {
   readonly isUnread?: boolean;
   /** The result is unknown, which makes the run inconclusive instead of failed. */
   readonly unclear?: boolean;
-  /** What the check left open although it passed. The first screen names it. */
+  /** The parts that the check left open although it passed. The first screen names it. */
   readonly notChecked?: readonly NotChecked[];
   readonly shortfall?: Shortfall;
   /** The raw figures, so that the result can be recomputed. */

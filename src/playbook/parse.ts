@@ -1,11 +1,5 @@
 // Turns a playbook's YAML into a typed playbook, or into all of its problems.
-import type {
-  LocalKubernetesSpec,
-  Playbook,
-  Problem,
-  Registry,
-  TargetSpec,
-} from "../core/playbook.ts";
+import type { Playbook, Problem, Registry } from "../core/playbook.ts";
 import { storedKey } from "../core/playbook-names.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { sha256 } from "../util/digest.ts";
@@ -25,10 +19,10 @@ import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";
 import { checkRunbookSteps } from "./runbook-step.ts";
 import { toAlerting } from "./schema/alerting.ts";
 import { toCanarySpec } from "./schema/canaries.ts";
-import { toDeploySpec } from "./schema/deploy.ts";
 import { API_VERSION, COUNT_RULE, type PlaybookShape, playbookShape } from "./schema/schema.ts";
 import { checkSources, type NamedFile } from "./sources.ts";
 import { readStops, type Stops } from "./stops.ts";
+import { toTargetSpec } from "./target-spec.ts";
 import { readTree, type Tree } from "./tree.ts";
 import { fillDefaults } from "./v2/fill.ts";
 import { offerDefaults } from "./v2/offer.ts";
@@ -351,40 +345,6 @@ function plainParts({ metadata, spec }: PlaybookShape, stops: Stops): PlainParts
     ...(spec.clientPaths?.enabled === true && { clientPaths: { image: spec.clientPaths.image } }),
     alerting: toAlerting(spec.alerting),
     baselineMs: spec.baseline,
-  };
-}
-
-function toTargetSpec(raw: NonNullable<PlaybookShape["spec"]["target"]>): TargetSpec {
-  const deploy = toDeploySpec(raw);
-  if (raw.type === "kind")
-    return {
-      type: "kind",
-      config: raw.config ?? "ha",
-      image: raw.image ?? null,
-      name: raw.name ?? null,
-      ...(deploy && { deploy }),
-    };
-  return {
-    type: "local",
-    members: raw.members ?? 3,
-    quotaBytes: raw.etcd?.quota ?? null,
-    etcdArgs: raw.etcd?.args ?? [],
-    kubernetes: toKubernetesSpec(raw.kubernetes),
-  };
-}
-
-function toKubernetesSpec(
-  raw: NonNullable<PlaybookShape["spec"]["target"]>["kubernetes"],
-): LocalKubernetesSpec | null {
-  if (raw === undefined) return null;
-  const { nodes, etcd, sample, apiServer, controllerManager, scheduler } = raw;
-  return {
-    nodes,
-    etcd,
-    sample,
-    apiServerArgs: apiServer.args,
-    controllerManagerArgs: controllerManager.args,
-    schedulerArgs: scheduler.args,
   };
 }
 

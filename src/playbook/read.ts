@@ -23,6 +23,8 @@ export interface PlaybookText {
   /** Digest of the file's bytes, whatever its encoding. */
   readonly sha256: string;
   readonly preset?: Preset;
+  /** The outermost suite with a target that led to it. It runs on that target. */
+  readonly suite?: Suite;
 }
 
 export interface ReadPlaces {
@@ -57,6 +59,8 @@ interface Entry {
    */
   readonly namedBy: readonly string[];
   readonly preset?: Preset | undefined;
+  /** The outermost of them that has a target. */
+  readonly host?: Suite | undefined;
 }
 
 type FileKind = "read" | "other-yaml" | "open-suite";
@@ -88,14 +92,14 @@ export async function readPlaybooks(
   const readFile = async (
     one: PlaybookFile,
     isListing: boolean,
-    { preset, namedBy }: Entry,
+    { preset, namedBy, host }: Entry,
   ): Promise<FileKind> => {
     const { file } = one;
     // Reading the file reports why its path can't be resolved.
     const real = (await orUnknown(realpath(one.path))) ?? one.path;
     if (open.has(real)) return isListing || namedBy.includes(real) ? "open-suite" : "read";
-    // The same playbook with different values is a separate drill.
-    const key = preset === undefined ? file : `${file} ${stableStringify(preset.set)}`;
+    // The same playbook with different values, or on another target, is a separate drill.
+    const key = stableStringify([file, preset?.set ?? null, host?.file ?? null]);
     if (!isListing) named.add(file);
     if (seen.has(key)) return "read";
     const read =
@@ -110,7 +114,8 @@ export async function readPlaybooks(
     const suite = readSuite(read.text, file);
     sources.set(file, read.text);
     for (const line of describeCutTexts(read.text, file)) notes.add(line);
-    if (suite === null) files.set(key, { ...read, ...(preset && { preset }) });
+    if (suite === null)
+      files.set(key, { ...read, ...(preset && { preset }), ...(host && { suite: host }) });
     else if ("problems" in suite) problems.push(...suite.problems);
     else if (preset !== undefined) {
       const message = `"${file}" is a suite, which has no parameters`;
@@ -119,17 +124,21 @@ export async function readPlaybooks(
       );
     } else {
       open.add(real);
-      await readEntries(suite, { folder: dirname(one.path), label: dirname(file), shipped }, [
-        ...(isListing ? [] : namedBy),
-        real,
-      ]);
+      await readEntries(
+        suite,
+        { folder: dirname(one.path), label: dirname(file), shipped },
+        {
+          namedBy: [...(isListing ? [] : namedBy), real],
+          host,
+        },
+      );
       open.delete(real);
     }
     return "read";
   };
   const readVariant = async (
     { name, files: variants }: NonNullable<Found["variants"]>,
-    { namedBy, preset }: Entry,
+    { namedBy, preset, host }: Entry,
   ): Promise<Problem | null> => {
     const known = [...variants.keys()];
     const { [VARIANT]: fromSuite, ...set } = preset?.set ?? {};
@@ -145,6 +154,7 @@ export async function readPlaybooks(
       );
     await readFile(file, false, {
       namedBy,
+      host,
       preset: preset && Object.keys(set).length > 0 ? { ...preset, set } : undefined,
     });
     return null;
@@ -175,16 +185,13 @@ export async function readPlaybooks(
     if (skipped.length > 0) notes.add(`skipped, not a playbook: ${skipped.join(", ")}`);
     return null;
   };
-  const readEntries = async (
-    suite: Suite,
-    base: Base,
-    namedBy: readonly string[],
-  ): Promise<void> => {
+  const readEntries = async (suite: Suite, base: Base, { namedBy, host }: Entry): Promise<void> => {
     suites.push(suite);
     for (const [index, { name, set }] of suite.playbooks.entries()) {
       const preset: Preset = { set, place: (finding) => suite.problemWithValue(index, finding) };
       const problem = await readNamed(name, base, {
         namedBy,
+        host: host ?? (suite.target === null ? undefined : suite),
         preset: Object.keys(set).length === 0 ? undefined : preset,
       });
       if (problem !== null) problems.push(suite.problemWith(index, problem));

@@ -110,3 +110,18 @@ test("a suite may be written as JSON", async () => {
   writeFileSync(join(cwd, "suites", "json.yaml"), json);
   expect((await read("suites/json.yaml")).files.map(({ file }) => file)).toEqual(["a.yaml"]);
 });
+
+test("the outermost suite with a target holds its playbooks, and no others", async () => {
+  const hosting = (name: string, playbook: string): void =>
+    writeFileSync(
+      join(cwd, "suites", name),
+      `${head("Suite")}spec: { target: { type: kind }, playbooks: [${playbook}] }\n`,
+    );
+  hosting("inner.yaml", "../a.yaml");
+  hosting("outer.yaml", "inner.yaml");
+  const { files } = await read("suites/outer.yaml", "a.yaml");
+  expect(files.map(({ file, suite: host }) => [file, host?.file])).toEqual([
+    ["a.yaml", "suites/outer.yaml"],
+    ["a.yaml", undefined],
+  ]);
+});

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { briefShape, type ExerciseBrief } from "../core/exercise-brief.ts";
-import type { Problem } from "../core/playbook.ts";
+import type { Problem, TargetSpec } from "../core/playbook.ts";
 import { plainValue } from "./expression.ts";
 import { checkSchema } from "./judge.ts";
 import { locateFinding, makeProblem } from "./locate-finding.ts";
@@ -10,6 +10,8 @@ import { findForeignFile } from "./other-yaml.ts";
 import { type Finding, sortProblems } from "./problem.ts";
 import { id, text } from "./schema/fields.ts";
 import { API_V1, API_VERSION } from "./schema/schema.ts";
+import { target } from "./schema/target.ts";
+import { toTargetSpec } from "./target-spec.ts";
 import { readTree } from "./tree.ts";
 
 const entryShape = z.strictObject({
@@ -37,6 +39,10 @@ export const suiteShape = z.strictObject({
       exercise: briefShape.optional().meta({
         description: "The exercise's purpose and participants, for the approver and the report.",
       }),
+      target: target.optional().meta({
+        description:
+          "The target to create, and what to deploy to it. It replaces the playbooks' own. Paths start at the suite's folder.",
+      }),
       playbooks: z
         .array(z.union([text(), entryShape]))
         .min(1)
@@ -51,7 +57,10 @@ export const suiteShape = z.strictObject({
 export interface Suite {
   readonly name: string;
   readonly title: string;
+  readonly file: string;
   readonly brief: ExerciseBrief | null;
+  readonly target: TargetSpec | null;
+  readonly place: (finding: Finding) => Problem;
   /** As written in the file, relative to its folder. */
   readonly playbooks: readonly {
     readonly name: string;
@@ -88,7 +97,10 @@ export function readSuite(
   return {
     name: shape.metadata.name,
     title: shape.metadata.title,
+    file,
     brief: shape.spec.exercise ?? null,
+    target: shape.spec.target === undefined ? null : toTargetSpec(shape.spec.target),
+    place,
     playbooks: shape.spec.playbooks.map((entry) =>
       typeof entry === "string"
         ? { name: entry, set: {} }

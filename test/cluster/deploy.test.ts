@@ -1,13 +1,18 @@
 // Mistakes in what is to be deployed are found by the real helm and kubectl, before any cluster.
+
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { listAllObjects } from "../../src/features/applications/deploy/documents.ts";
 import { runProgram } from "../../src/features/applications/deploy/programs.ts";
-import { type Cli, tempCli } from "../e2e/support/cli.ts";
-import { whyNoKind } from "../kind/support/lab.ts";
+import { renderSource, resolveSource } from "../../src/features/applications/deploy/render.ts";
+import { replaceImages } from "../../src/features/applications/deploy/replace-images.ts";
+import { type Cli, root, tempCli } from "../e2e/support/cli.ts";
+import { image, whyNoKind } from "../kind/support/lab.ts";
 import { CHART } from "../support/example-shop.ts";
 import { missingPrograms, needs } from "../support/needs.ts";
 
@@ -167,5 +172,81 @@ describe("a shim that names another cluster", needs(missingPrograms("helm", "kub
     await runProgram(program, args, call, new AbortController().signal);
     expect(other.seen.requests).toBe(0);
     expect(kind.seen.requests).toBeGreaterThan(0);
+  });
+});
+
+describe("init --deploy", needs((await whyNoKind()) ?? missingPrograms("helm", "kubectl")), () => {
+  const example = join(root, "examples", "stand-ins");
+  const init = (cli: Cli, ...flags: readonly string[]) =>
+    cli.run(["init", "--deploy", "chart", ...flags], { cwd: cli.dir });
+
+  test("drafts a valid suite that lacks only its image, and overwrites nothing", async () => {
+    await using cli = tempCli();
+    cpSync(example, cli.dir, { recursive: true });
+    write(cli, { ".env": "DATABASE_URL=postgres://a:hunter2@db.acme.test/a\n" });
+    const first = await init(cli, "--replace-image", "registry.acme.test/notes=never:built");
+    expect(first.code, first.stderr).toBe(0);
+    expect(first.stdout).not.toContain("Still to do");
+    const ran = await cli.run(["run", "firedrill/suite.yaml"], { cwd: cli.dir });
+    expect(ran.stderr).toContain('has 1 problem, so no drill was run: "never:built" is neither');
+    expect(ran.code).toBe(2);
+
+    const file = join(cli.dir, "firedrill", "stand-ins", "settings.yaml");
+    expect(readFileSync(file, "utf8")).not.toContain("hunter2");
+    writeFileSync(file, "mine");
+    expect(await init(cli)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("already exists"),
+    });
+    expect(readFileSync(file, "utf8")).toBe("mine");
+  });
+
+  test("writes nothing for a secret value", async () => {
+    await using cli = tempCli();
+    cpSync(example, cli.dir, { recursive: true });
+    const { code, stderr } = await init(cli, "--helm-set", "db.password=hunter2");
+    expect([code, stderr.includes("hunter2")]).toEqual([2, false]);
+    expect(readdirSync(cli.dir)).not.toContain("firedrill");
+  });
+
+  test.each([
+    ["--replace-image", "so no drill was run: no manifest"],
+    [
+      "--upgrade-from chart --from-replace-image",
+      "in the old release (--upgrade-from), no manifest",
+    ],
+  ])("%s is refused if it matches nothing", async (flags, message) => {
+    await using cli = tempCli();
+    cpSync(CHART, join(cli.dir, "chart"), { recursive: true });
+    expect(await refuse(cli, `--deploy chart ${flags} acme/typo=${image}`)).toContain(
+      `${message} names the image "acme/typo"`,
+    );
+  });
+
+  test("helm replaces the image in a hook, an init container and a packed dependency", async () => {
+    await using cli = tempCli();
+    cpSync(join(example, "chart"), join(cli.dir, "notes"), { recursive: true });
+    write(cli, {
+      "parent/Chart.yaml": `${CHART_FILE}dependencies: [{ name: notes, version: 0.1.0, alias: other }]\n`,
+    });
+    execFileSync("helm", ["package", "notes", "--destination", "parent/charts"], { cwd: cli.dir });
+    const { signal } = new AbortController();
+    const options = { cwd: cli.dir, kubeVersion: null, followsOthers: false };
+    const source = resolveSource(
+      { path: "parent", namespace: null, release: null, values: [], set: [] },
+      cli.dir,
+    );
+    const written = await renderSource(source, options, signal);
+    const edited = await replaceImages(
+      written,
+      { "registry.acme.test/notes": "mine:1" },
+      options,
+      signal,
+    );
+    const before = JSON.stringify(listAllObjects(written.documents));
+    expect(before.match(/registry.acme.test/g)).toHaveLength(3);
+    expect(JSON.stringify(listAllObjects(edited.documents))).toBe(
+      before.replaceAll("registry.acme.test/notes:", "mine:1").replaceAll("Always", "IfNotPresent"),
+    );
   });
 });

@@ -6,6 +6,7 @@ import { displayName, storedKey } from "../../core/playbook-names.ts";
 import type { Target } from "../../core/target/target.ts";
 import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
+import type { Suite } from "../../playbook/suite.ts";
 import { say, type Text } from "../../text/say.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -52,6 +53,8 @@ export async function readNamedPlaybooks(
 export interface LoadedPlaybook extends Playbook {
   /** The file whose `spec.target` it runs on, if that is not its own. */
   readonly targetFrom?: string;
+  /** The file of the suite whose `spec.target` it runs on. */
+  readonly suite?: string;
   /** Re-parses the playbook with additional parameter values; null if they make it invalid. */
   readonly withValues?: (values: Readonly<Record<string, string>>) => Promise<Playbook | null>;
 }
@@ -72,7 +75,7 @@ export async function parseAll(
   registry: Registry,
   set: Values,
 ): Promise<readonly Checked[]> {
-  const [{ parsePlaybook, SET_FILE }, { withFiles }] = await Promise.all([
+  const [{ parsePlaybook, SET_FILE }, { withFiles, withDeployPaths }] = await Promise.all([
     import("../../playbook/parse.ts"),
     import("./playbook-files.ts"),
   ]);
@@ -82,7 +85,20 @@ export async function parseAll(
   );
   // Among several playbooks, one of the user's may have its own parameter "variant".
   const offered = files.length > 1 ? set : unused;
-  for (const { file, text, sha256, preset } of files) {
+  const suiteTargets = new Map<Suite, Playbook["target"]>();
+  for (const suite of new Set(files.flatMap((each) => each.suite ?? []))) {
+    const problems: Problem[] = [];
+    suiteTargets.set(
+      suite,
+      withDeployPaths(suite, io.cwd, (each) => problems.push(suite.place(each))),
+    );
+    if (problems.length > 0) checked.push({ file: suite.file, problems });
+  }
+  for (const { file, text, sha256, preset, suite } of files) {
+    const added = {
+      sha256,
+      ...(suite && { suite: suite.file, target: suiteTargets.get(suite) ?? null }),
+    };
     const ownSet = /^\s+appService:/m.test(text) ? moveAppService(offered) : offered;
     const parse = (values = {}): ReturnType<typeof withFiles> =>
       withFiles(
@@ -96,13 +112,13 @@ export async function parseAll(
       );
     const withValues: LoadedPlaybook["withValues"] = async (values) => {
       const again = await parse(values);
-      return "problems" in again ? null : { ...again.playbook, sha256 };
+      return "problems" in again ? null : { ...again.playbook, ...added };
     };
     const parsed = await parse();
     checked.push(
       "problems" in parsed
         ? { file, ...parsed }
-        : { file, playbook: { ...parsed.playbook, sha256, withValues } },
+        : { file, playbook: { ...parsed.playbook, ...added, withValues } },
     );
   }
   const playbooks = checked.flatMap((each) => ("playbook" in each ? [each.playbook] : []));

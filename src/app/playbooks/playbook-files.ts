@@ -57,37 +57,50 @@ export async function withFiles(
   return problems.length > 0 ? { problems } : { playbook: { ...playbook, method, target } };
 }
 
-function withDeployPaths(
-  { target, file }: Playbook,
+/** Makes the paths in the target of a playbook or a suite absolute, and reports missing files. */
+export function withDeployPaths(
+  { target, file }: Pick<Playbook, "target" | "file">,
   cwd: string,
   report: (finding: Finding) => void,
 ): Playbook["target"] {
-  if (target?.type !== "kind" || target.deploy === undefined) return target;
+  if (target?.type !== "kind") return target;
+  const find = (name: string, field: string, index: number): string => {
+    const path = resolveFilePath(name, file, cwd);
+    if (!existsSync(path))
+      report({
+        code: "unusable-file",
+        message: `no such file or folder: "${name}"`,
+        hint: "check the path, which starts at this file's folder",
+        path: ["spec", "target", field, index],
+      });
+    return path;
+  };
   const locate =
     (field: string) =>
-    (source: DeploySource, index: number): DeploySource => {
-      const find = (name: string): string => {
-        const path = resolveFilePath(name, file, cwd);
-        if (!existsSync(path))
-          report({
-            code: "unusable-file",
-            message: `no such file or folder: "${name}"`,
-            hint: "check the path, which starts at the playbook's folder",
-            path: ["spec", "target", field, index],
-          });
-        return path;
-      };
-      return { ...source, path: find(source.path), values: source.values.map(find) };
-    };
+    (source: DeploySource, index: number): DeploySource => ({
+      ...source,
+      path: find(source.path, field, index),
+      values: source.values.map((name) => find(name, field, index)),
+    });
+  // The working directory comes first, because released playbooks rely on it.
+  const isBeside = /\.ya?ml$/.test(target.config) && !existsSync(resolve(cwd, target.config));
+  const config = isBeside
+    ? relative(cwd, resolveFilePath(target.config, file, cwd))
+    : target.config;
+  if (target.deploy === undefined) return { ...target, config };
   const sources = target.deploy.sources.map(locate("deploy"));
   const upgradeFrom = target.deploy.upgradeFrom?.map(locate("upgradeFrom"));
+  const standIns = target.deploy.standIns?.map((name, index) => find(name, "standIns", index));
   const images = target.deploy.images.map((name) =>
     name.endsWith(".tar") ? relative(cwd, resolveFilePath(name, file, cwd)) : name,
   );
-  return {
-    ...target,
-    deploy: { ...target.deploy, sources, images, ...(upgradeFrom && { upgradeFrom }) },
+  const paths = {
+    sources,
+    images,
+    ...(upgradeFrom && { upgradeFrom }),
+    ...(standIns && { standIns }),
   };
+  return { ...target, config, deploy: { ...target.deploy, ...paths } };
 }
 
 /**

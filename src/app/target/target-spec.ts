@@ -48,6 +48,8 @@ function checkOverrides(
     config: config !== undefined,
     image: image !== undefined,
     deploy: deploy !== undefined && deploy.sources.length > 0,
+    sealed: deploy?.seal !== undefined,
+    "replace-image": deploy?.replaceImages !== undefined,
     "load-image": deploy !== undefined,
   };
   for (const [flag, isGiven] of Object.entries(given)) {

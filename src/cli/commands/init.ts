@@ -6,6 +6,7 @@ import { EXIT } from "../../core/outcome.ts";
 import { copyPath } from "../../core/playbook-names.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";
+import { DEPLOY_OPTIONS } from "../deploy-flags.ts";
 import { copyShippedPlaybook, copyShippedRunbooks } from "../init/copy.ts";
 import { SCHEMA_HEADER } from "../init/schema-header.ts";
 import { type Draft, writeDraft } from "../init/write-draft.ts";
@@ -14,21 +15,32 @@ import { expectPositionals } from "../parse-flags.ts";
 import { runMode } from "../run-mode.ts";
 import { CONFIG_OPTION } from "../target-flags.ts";
 
+/** A drafted cluster is always sealed. */
+const APPLICATION_OPTIONS = DEPLOY_OPTIONS.filter(
+  ({ flag }) => flag !== "sealed" && flag !== "deploy-timeout",
+);
 const EXERCISE_FLAGS = ["backups", "key", "unsigned"];
 
 export const help: CommandHelp = {
   name: "init",
   usage: "[options] [FOLDER]",
-  intro: "Writes a playbook or an exercise for you to edit. It never overwrites a file.",
+  intro: "Writes a playbook, a suite or an exercise for you to edit. It never overwrites a file.",
   details:
     "By default it writes playbooks/first-drill.yaml, which runs unchanged, and " +
     "reports/.gitignore. With --from it copies a built-in playbook, so that you can add your " +
     "own objectives.\n\n" +
+    "With --deploy it writes firedrill/suite.yaml, which drills your application on a sealed kind " +
+    "cluster, a CI job, and stand-ins for the Secrets, databases and kinds that such a cluster " +
+    "lacks. It marks what it guessed, and reads no real secret.\n\n" +
     "With --for it writes exercises/NAME.yaml, the playbooks that fit that cluster in " +
     "exercises/NAME/, and a signing key. They stop an etcd member and kill an API server. " +
     "Outside production, they also drain a node and restore a snapshot. It says which drills " +
     "it left out and where to run them, and changes nothing on the cluster.",
-  groups: { Content: ["from", "for", "runbook", "source"], Exercises: EXERCISE_FLAGS },
+  groups: {
+    Content: ["from", "for", "runbook", "source"],
+    Exercises: EXERCISE_FLAGS,
+    "Your application": APPLICATION_OPTIONS.map(({ flag }) => flag),
+  },
   options: [
     { flag: "from", value: "NAME", description: "copy this playbook from `firedrill list`" },
     {
@@ -56,6 +68,7 @@ export const help: CommandHelp = {
         "FIREDRILL_SIGNING_KEY_FILE, else FIREDRILL_SIGNING_KEY, else a key in Firedrill's home",
     },
     { flag: "unsigned", description: "set up no signing key" },
+    ...APPLICATION_OPTIONS,
     CONFIG_OPTION,
     {
       flag: "source",
@@ -72,13 +85,17 @@ export const help: CommandHelp = {
       what: "a copy to change: playbooks/nodes/node-freeze.yaml",
     },
     {
+      line: "firedrill init --deploy ./chart",
+      what: "a suite and stand-ins for that chart, in firedrill/",
+    },
+    {
       line: "firedrill init --for cluster:staging --backups /var/backups/etcd",
       what: "a first exercise: exercises/staging.yaml",
     },
   ],
   exitCodes: [
     [0, "written"],
-    [2, "a file already exists, or cannot be written"],
+    [2, "a file already exists or cannot be written, or the chart does not render"],
     [3, "the cluster could not be reached"],
     [5, "none of the starter drills can run on the cluster"],
   ],
@@ -132,7 +149,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw usage(help, say`give either --key or --unsigned`);
   const exitCode = await runMode(help, options, io);
   if (exitCode !== null) return exitCode;
-  const unserved = ["runbook", "for"].find(options.on);
+  const unserved = ["runbook", "for", "deploy"].find(options.on);
   if (unserved !== undefined) throw missingFeature(`--${unserved}`);
   const folder = options.positionals[0] ?? ".";
   const language = await languageFor(io, help, options);

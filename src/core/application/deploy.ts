@@ -14,7 +14,12 @@ export interface DeploySource {
   readonly set: readonly string[];
 }
 
+/** Maps an image's name in the manifests to an image that the team built. */
+export type ImageMap = Readonly<Record<string, string>>;
+
 export interface DeploySpec {
+  /** Files or folders of manifests that replace what only the team's own clusters have. */
+  readonly standIns?: readonly string[];
   /** Deployed in this order. */
   readonly sources: readonly DeploySource[];
   /**
@@ -25,6 +30,11 @@ export interface DeploySpec {
   readonly upgradeFrom?: readonly DeploySource[];
   /** Images of the local Docker, or archives of images. */
   readonly images: readonly string[];
+  readonly replaceImages?: ImageMap;
+  /** The same for `upgradeFrom`, which never gets the new release's images. */
+  readonly replaceOldImages?: ImageMap;
+  /** Set if pods may reach nothing outside the cluster but `allowedHosts`. */
+  readonly seal?: { readonly allowedHosts: readonly string[] };
   /** Time without progress after which pods count as stuck; null uses the default. */
   readonly withinMs: number | null;
   /** The playbooks send requests to Services, so a deployment without one is a mistake. */
@@ -38,15 +48,27 @@ export const DEPLOY_FLAGS = [
   "release",
   "namespace",
   "load-image",
+  "replace-image",
+  "sealed",
+  "allow-host",
   "deploy-timeout",
 ] as const;
 
-export const UPGRADE_FLAGS = ["upgrade-from", "from-values", "from-helm-set"] as const;
+export const UPGRADE_FLAGS = [
+  "upgrade-from",
+  "from-values",
+  "from-helm-set",
+  "from-replace-image",
+] as const;
 
 const NOTHING_TO_DEPLOY: DeploySpec = { sources: [], images: [], withinMs: null };
 
 export function deploysAnything(spec: DeploySpec | undefined): spec is DeploySpec {
-  return spec !== undefined && spec.sources.length + spec.images.length > 0;
+  if (spec === undefined) return false;
+  const { sources, images, standIns = [], replaceImages, seal } = spec;
+  return (
+    sources.length + images.length + standIns.length > 0 || (replaceImages ?? seal) !== undefined
+  );
 }
 
 /** Each part of `flags` that is given replaces the playbook's. */
@@ -54,9 +76,9 @@ export function overrideDeploy(
   written: DeploySpec = NOTHING_TO_DEPLOY,
   flags: DeploySpec = NOTHING_TO_DEPLOY,
 ): DeploySpec {
-  const upgradeFrom = flags.upgradeFrom ?? written.upgradeFrom;
   return {
-    ...(upgradeFrom && { upgradeFrom }),
+    ...written,
+    ...flags,
     sources: flags.sources.length > 0 ? flags.sources : written.sources,
     images: flags.images.length > 0 ? flags.images : written.images,
     withinMs: flags.withinMs ?? written.withinMs,
@@ -80,6 +102,8 @@ export interface DeployedSource {
   readonly objects: number;
   /** Its workloads and custom resources, as "NAMESPACE/NAME". Absent in older records. */
   readonly podOwners?: readonly string[];
+  /** Set if it is a stand-in: the real things that it replaces, such as "Secret shop/db". */
+  readonly standsInFor?: readonly string[];
   /** "sha256:…" of the objects. Secret values are left out, so that none can be guessed from it. */
   readonly digest: string;
   /** RFC 3339. */
@@ -93,6 +117,8 @@ export interface DeployedImage {
   readonly isLoaded: boolean;
   /** It was loaded, but no pod runs it and no manifest names it. */
   readonly isUnused?: true;
+  /** The names in the manifests that it ran under. */
+  readonly replaces?: readonly string[];
 }
 
 export interface Deployed {
@@ -104,4 +130,6 @@ export interface Deployed {
   readonly upgradedFrom?: readonly DeployedSource[];
   /** An upgrade or rollback did not finish, so parts of both releases may run. */
   readonly isPartial?: true;
+  /** Set if the cluster is sealed. */
+  readonly seal?: DeploySpec["seal"];
 }

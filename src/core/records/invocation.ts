@@ -15,6 +15,8 @@ export interface Invocation {
   readonly set: Readonly<Record<string, string>>;
   /** The file of another playbook, whose `spec.target` this run needs. */
   readonly targetFrom?: string;
+  /** The file of the suite that holds this run's target. */
+  readonly suite?: string;
 }
 
 /** `firedrill run` with the playbook's values, and no other flag. */
@@ -22,7 +24,8 @@ export function plainInvocation({
   file,
   parameters,
   targetFrom,
-}: Pick<Playbook, "file" | "parameters"> & Pick<Invocation, "targetFrom">): Invocation {
+  suite,
+}: Pick<Playbook, "file" | "parameters"> & Pick<Invocation, "targetFrom" | "suite">): Invocation {
   const changed = Object.entries(parameters).filter(([, each]) => each.value !== each.default);
   // A shipped playbook's "secret" is only the name of a Secret.
   const mayBeSecret = (name: string, value: unknown): boolean =>
@@ -31,6 +34,7 @@ export function plainInvocation({
     command: "run",
     flags: [],
     ...(targetFrom !== undefined && { targetFrom }),
+    ...(suite !== undefined && { suite }),
     set: Object.fromEntries(
       changed.map(([name, { value }]) => [name, mayBeSecret(name, value) ? HIDDEN : String(value)]),
     ),

@@ -10,7 +10,7 @@ import { faultText } from "../fold/fault-text.ts";
 import { type Cause, type FindCauses, followsStep, isAboutService } from "./cause.ts";
 
 export const findShortages: FindCauses = (collected, { windows }) => {
-  // What is still down at the end has a finding of its own, with the same reason.
+  // A workload that is still down at the end has a finding of its own, with the same reason.
   const stillDown = new Set(collected.down?.found.map(({ name }) => name));
   return collected.entries.flatMap((event): readonly Cause[] => {
     const shortfall = event.type === "assertion.checked" ? event.data.shortfall : undefined;

@@ -167,7 +167,7 @@ function targetName({ target: { type, name, throwAway } }: RunStarted): string {
 }
 
 function listCommands(
-  { command, flags, set, playbook, targetFrom }: Rerun,
+  { command, flags, set, playbook, targetFrom, suite }: Rerun,
   { run, guards }: Collected,
 ): readonly string[] {
   const line = (verb: string, own: Invocation["flags"], ...last: readonly string[]): string =>
@@ -186,6 +186,7 @@ function listCommands(
   }
   const { disposable, throwAway, type } = run.target;
   const isImplied =
+    suite !== undefined ||
     targetFrom !== undefined ||
     (throwAway && type !== "kind") ||
     flags.some(([name]) => name === "target" || name === "site");
@@ -194,6 +195,7 @@ function listCommands(
     ...flags,
     ...Object.entries(set).map(([name, value]) => ["set", `${name}=${value}`] as const),
   ];
+  if (suite !== undefined && throwAway) return [line("run", all, suite)];
   if (targetFrom !== undefined) return [line("run", all, playbook, targetFrom)];
   if (disposable || throwAway) return [line("run", all, playbook)];
   const needsApproval = guards.some(({ guard }) => guard === "approval");

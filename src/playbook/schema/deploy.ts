@@ -1,5 +1,6 @@
 // Schema of the application that `spec.target` deploys. The library's options have the same shape.
 import { z } from "zod";
+import { ALLOWED_HOST_FORM, parseAllowedHost } from "../../core/application/allowed-host.ts";
 import type { DeploySource, DeploySpec } from "../../core/application/deploy.ts";
 import {
   completeOldSources,
@@ -62,6 +63,43 @@ export const deployFields = {
       description: "For kind targets: images of the local Docker, or .tar files, for the nodes.",
       examples: [["shop:dev"]],
     }),
+  replaceImages: z
+    .record(text(), text())
+    .optional()
+    .meta({
+      description:
+        "For kind targets: for an image's name in the manifests, the image of the local Docker that runs instead, whatever the tag and pull policy.",
+      examples: [{ "ghcr.io/acme/shop": "shop:dev" }],
+    }),
+  replaceOldImages: z
+    .record(text(), text())
+    .optional()
+    .meta({
+      description: "For kind targets: the same for the old release of upgradeFrom.",
+      examples: [{ "ghcr.io/acme/shop": "shop:old" }],
+    }),
+  standIns: z
+    .array(text())
+    .optional()
+    .meta({
+      description:
+        "For kind targets: files or folders of manifests that replace what only your own clusters have. They are deployed first, and their pods run on the control plane.",
+      examples: [["./stand-ins"]],
+    }),
+  sealed: z.boolean().optional().meta({
+    description: "For kind targets: pods can reach nothing outside the cluster but allowHosts.",
+  }),
+  allowHosts: z
+    .array(
+      z.string().refine((each) => parseAllowedHost(each) !== null, {
+        error: `expected ${ALLOWED_HOST_FORM}`,
+      }),
+    )
+    .optional()
+    .meta({
+      description: "For sealed kind targets: the hosts that pods may reach, each with its port.",
+      examples: [["api.example.com:443"]],
+    }),
   deployTimeout: duration().optional().meta({
     description:
       "For kind targets: give up when no further pod has become ready for this long. Defaults to 3m.",
@@ -73,9 +111,15 @@ type DeployFields = z.output<z.ZodObject<typeof deployFields>>;
 /** Turns the fields into a spec. Undefined if none of them is written. */
 export function toDeploySpec(fields: DeployFields): DeploySpec | undefined {
   const { deploy, upgradeFrom, loadImages, deployTimeout } = fields;
-  if ((deploy ?? loadImages ?? deployTimeout) === undefined) return undefined;
+  const { standIns, replaceImages, replaceOldImages, sealed, allowHosts = [] } = fields;
+  if ((deploy ?? loadImages ?? deployTimeout ?? standIns ?? replaceImages ?? sealed) === undefined)
+    return undefined;
   const sources = toSources(fields);
   return {
+    ...(standIns && { standIns }),
+    ...(replaceImages && { replaceImages }),
+    ...(replaceOldImages && { replaceOldImages }),
+    ...(sealed === true && { seal: { allowedHosts: allowHosts } }),
     sources,
     ...(upgradeFrom && { upgradeFrom: completeOldSources(toOldSources(fields), sources) }),
     images: loadImages ?? [],
@@ -83,7 +127,18 @@ export function toDeploySpec(fields: DeployFields): DeploySpec | undefined {
   };
 }
 
-export function checkUpgradeFrom(fields: DeployFields, context: z.RefinementCtx): void {
+/** Reports the fields that don't fit together. */
+export function checkDeployFields(fields: DeployFields, context: z.RefinementCtx): void {
+  const report = (field: keyof DeployFields, message: string): void =>
+    context.addIssue({ code: "custom", path: [field], message });
+  if (fields.allowHosts !== undefined && fields.sealed !== true)
+    report("allowHosts", '"allowHosts" lists the exceptions to a seal; add "sealed: true"');
+  if (fields.replaceOldImages !== undefined && fields.upgradeFrom === undefined)
+    report("replaceOldImages", '"replaceOldImages" is for an old release; add "upgradeFrom"');
+  checkUpgradeFrom(fields, context);
+}
+
+function checkUpgradeFrom(fields: DeployFields, context: z.RefinementCtx): void {
   const report = (message: string): void =>
     context.addIssue({ code: "custom", path: ["upgradeFrom"], message });
   const [old, sources] = [toOldSources(fields), toSources(fields)];

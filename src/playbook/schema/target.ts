@@ -1,7 +1,7 @@
 // Schema of the target that is started for a playbook.
 import { z } from "zod";
 import { size } from "../../core/fields.ts";
-import { checkUpgradeFrom, deployFields } from "./deploy.ts";
+import { checkDeployFields, deployFields } from "./deploy.ts";
 import { text } from "./fields.ts";
 
 /** Arguments of a Kubernetes component. */
@@ -44,7 +44,20 @@ const kubernetes = z.strictObject({
 /** Keys of each target type; `type` belongs to both. */
 const KEYS = {
   local: ["members", "etcd", "kubernetes"],
-  kind: ["config", "image", "name", "deploy", "upgradeFrom", "loadImages", "deployTimeout"],
+  kind: [
+    "config",
+    "image",
+    "name",
+    "deploy",
+    "upgradeFrom",
+    "loadImages",
+    "replaceImages",
+    "replaceOldImages",
+    "standIns",
+    "sealed",
+    "allowHosts",
+    "deployTimeout",
+  ],
 } as const;
 
 /**
@@ -113,7 +126,7 @@ export const target = z
     ...deployFields,
   })
   .superRefine((given, context) => {
-    if (given.type === "kind") checkUpgradeFrom(given, context);
+    if (given.type === "kind") checkDeployFields(given, context);
     const other = given.type === "local" ? "kind" : "local";
     for (const key of KEYS[other]) {
       if (given[key] === undefined) continue;

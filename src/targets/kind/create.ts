@@ -47,6 +47,8 @@ export interface CreateKindOptions {
   readonly relay?: RelayMode;
   /** Set if a deployment follows, which then waits for the nodes. */
   readonly deployment?: { readonly hasApplication: boolean } | undefined;
+  /** Called once the nodes' containers have started. */
+  readonly onNodesStarted?: () => void;
   /** Called once the nodes can take images, while kind still sets Kubernetes up. */
   readonly onNodesUp?: () => void;
   readonly onProgress: (what: Text) => void;
@@ -159,7 +161,7 @@ function installCommand({ home, name }: CreateKindOptions): string {
 
 /** `untilReady` makes kind wait for the control plane, which requires a network. */
 async function runKind(
-  { home, name, configFile, image, onNodesUp, onProgress }: CreateKindOptions,
+  { home, name, configFile, image, onNodesStarted, onNodesUp, onProgress }: CreateKindOptions,
   configCopy: string,
   untilReady: boolean,
   signal: AbortSignal,
@@ -169,6 +171,7 @@ async function runKind(
     if (output.length < MAX_LINES) output.push(line);
     const step = /^\s*✓\s*(.*)$/u.exec(line)?.[1];
     if (step !== undefined) onProgress(`kind: ${stripEmoji(step)}`);
+    if (step?.startsWith("Preparing nodes") === true) onNodesStarted?.();
     // That step is the last that may restart containerd.
     if (step?.startsWith("Writing configuration") === true) onNodesUp?.();
   };

@@ -25,3 +25,17 @@ export function writeDeployed(home: string, name: string, deployed: Deployed | n
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   writeFileAtomic(file, `${JSON.stringify({ format: FORMAT, deployed }, null, 2)}\n`);
 }
+
+function sealFile(home: string, name: string): string {
+  return join(kindDir(home, name), "seal.json");
+}
+
+/** Reads the cluster's seal, which outlasts the record of a deployment that failed. */
+export function readSeal(home: string, name: string): Deployed["seal"] {
+  const file = sealFile(home, name);
+  return existsSync(file) ? (parseJson(readFileSync(file, "utf8")) as Deployed["seal"]) : undefined;
+}
+
+export function writeSeal(home: string, name: string, seal: Deployed["seal"]): void {
+  writeFileAtomic(sealFile(home, name), `${JSON.stringify(seal)}\n`);
+}

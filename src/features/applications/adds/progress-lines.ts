@@ -14,6 +14,7 @@ export const progressLines = [
       "pods.changed": null,
       "pods.sight": null,
       "workload.settled": null,
+      "surroundings.checked": null,
       "stores.started": ({ data }) => ({
         kind: "detail",
         text: say`writing test rows to ${joinNames(data.workloads)}`,

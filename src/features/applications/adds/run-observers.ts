@@ -3,6 +3,7 @@
 
 import type { ObserveRun } from "../../../runner/run/observer.ts";
 import { observeFailures } from "../runner/diagnosis/observe-failures.ts";
+import { observeSurroundings } from "../runner/observe-surroundings.ts";
 import { observeTeamChecks } from "../runner/observe-team-checks.ts";
 import { observeWatched } from "../runner/observe-watched.ts";
 import { observeRelease } from "../runner/release/observe-release.ts";
@@ -15,6 +16,7 @@ export const runObservers: readonly ObserveRun[] = [
   observeWatched,
   observeFailures,
   observeStores,
+  observeSurroundings,
   // Last, so that no other observer sees what a check does to the cluster.
   observeTeamChecks,
 ];

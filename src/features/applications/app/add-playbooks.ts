@@ -53,7 +53,7 @@ async function addUpgrade(named: PlaybookTexts, request: AddRequest): Promise<Pl
   if (
     !hasFlag &&
     !(ROLLBACK in set) &&
-    !named.files.some(({ text }) => text.includes("upgradeFrom"))
+    !named.files.some(({ text, suite }) => suite !== undefined || text.includes("upgradeFrom"))
   )
     return named;
   const own = await parseValid(named, request);
@@ -103,9 +103,11 @@ async function parseValid(
   { set }: AddRequest,
 ): Promise<readonly Playbook[]> {
   const registry = await loadRegistry();
-  return files.flatMap(({ text, file, preset }) => {
+  return files.flatMap(({ text, file, preset, suite }) => {
     const parsed = parsePlaybook(text, file, registry, { set, preset, isShared: true });
-    return "problems" in parsed ? [] : [parsed.playbook];
+    return "problems" in parsed
+      ? []
+      : [{ ...parsed.playbook, ...(suite && { target: suite.target }) }];
   });
 }
 
@@ -113,10 +115,13 @@ function consumeKey(read: PlaybookTexts, key: string): PlaybookTexts {
   return { ...read, variantKeys: [...read.variantKeys, key] };
 }
 
+/** Adds playbooks, which share the target of a suite that has one. */
 function insert(read: PlaybookTexts, added: PlaybookTexts, at: number): PlaybookTexts {
+  const suite = read.files.find((each) => each.suite !== undefined)?.suite;
+  const files = added.files.map((each) => ({ ...each, ...(suite && { suite }) }));
   return {
     ...read,
-    files: read.files.toSpliced(at, 0, ...added.files),
+    files: read.files.toSpliced(at, 0, ...files),
     problems: [...read.problems, ...added.problems],
     sources: new Map([...read.sources, ...added.sources]),
   };

@@ -19,7 +19,16 @@ export async function shareInstruments(
   const probed = probing ?? { target, options: {} };
   const stores = await shareStores(probed.target, playbooks, probed);
   if (stores !== null) stack.use(stores);
-  const adapters = { ...probing?.options.adapters, ...stores?.options.adapters };
+  const { type, name, kube } = target;
+  const adapters = {
+    ...probing?.options.adapters,
+    ...stores?.options.adapters,
+    ...(type === "kind" &&
+      kube !== null && {
+        listBlocked: async (signal: AbortSignal) =>
+          (await import("../targets/kind/seal/seal.ts")).listBlocked(kube, name, signal),
+      }),
+  };
   const last = stores ?? probed;
   return {
     target: last.target,

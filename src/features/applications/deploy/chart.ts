@@ -24,6 +24,8 @@ const OWN_DESCRIPTORS = `/proc/${process.pid}/fd`;
 export interface Chart extends DeploySource {
   readonly namespace: string;
   readonly release: string;
+  /** An edited copy, which helm gets instead of `path`. */
+  readonly archive?: Buffer;
 }
 
 /** Reads the output of `helm show chart`. */
@@ -64,6 +66,7 @@ export async function runHelm(
     return `--set-file=${secret.name}=${OWN_DESCRIPTORS}/${descriptors.at(-1)}`;
   });
   if (staysOpen) rmSync(folder, { recursive: true });
+  using copy = chart.archive && writeArchive(chart.archive);
   const args = [
     ...verb,
     `--namespace=${chart.namespace}`,
@@ -72,7 +75,7 @@ export async function runHelm(
     ...setArgs,
     "--",
     chart.release,
-    chart.path,
+    copy?.file ?? chart.path,
   ];
   try {
     return await runProgram("helm", args, call, signal);
@@ -82,17 +85,26 @@ export async function runHelm(
   }
 }
 
+function writeArchive(archive: Buffer): Disposable & { readonly file: string } {
+  const folder = mkdtempSync(join(tmpdir(), "firedrill-chart-"));
+  const file = join(folder, "chart.tgz");
+  writeFileSync(file, archive);
+  return { file, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
+}
+
 function canShareDescriptors(): boolean {
   const folder = statSync(OWN_DESCRIPTORS, { throwIfNoEntry: false });
   return folder !== undefined && folder.uid === process.getuid?.();
 }
 
 /** Splits `--set` arguments as helm does: at commas, except behind a backslash or inside a list. */
-function splitPairs(set: readonly string[]): readonly string[] {
+export function splitPairs(set: readonly string[]): readonly string[] {
   return set.flatMap((pairs) => pairs.match(/(?:=\{[^}]*\}|\\.|[^,])+/gs) ?? []);
 }
 
-function readSecretPair(pair: string): { readonly name: string; readonly value: string } | null {
+export function readSecretPair(
+  pair: string,
+): { readonly name: string; readonly value: string } | null {
   const [name = "", ...rest] = pair.split("=");
   const value = rest.join("=");
   // A file can only hold a string.

@@ -45,7 +45,7 @@ export interface ClusterQuestions {
   readonly objects: boolean;
 }
 
-/** What a chart may ask the cluster while it renders. A packed dependency isn't read, so it may ask anything. */
+/** Finds what a chart may ask the cluster while it renders. A packed dependency isn't read, so it may ask anything. */
 export async function findClusterQuestions(chart: string): Promise<ClusterQuestions> {
   if (isFolder(chart) && (await glob("**/charts/*.tgz", { cwd: chart })).length > 0)
     return { apis: true, objects: true };

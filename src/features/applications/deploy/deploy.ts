@@ -16,13 +16,14 @@ import { installSource } from "./install.ts";
 import type { Waiting } from "./readiness.ts";
 import type { Rendered } from "./render.ts";
 import { createMask, digestObjects, findManifestSecrets } from "./secrets.ts";
+import { describeStandIns } from "./stand-ins.ts";
 import { awaitReady, type WaitContext } from "./wait.ts";
 
 const DEFAULT_WITHIN_MS = 180_000;
 /** Nothing tells when an operator has created all of its pods. */
 export const OPERATOR_QUIET_MS = 10_000;
 
-export interface DeployContext {
+export interface DeployContext extends Pick<WaitContext, "findCauses"> {
   readonly kube: KubeClient;
   readonly kubeconfig: string;
   readonly withinMs: number | null;
@@ -39,7 +40,7 @@ export async function deploySources(
   given: DeployContext,
   signal: AbortSignal,
 ): Promise<Deployed> {
-  const secrets = sources.flatMap((source) => source.secrets);
+  const secrets = listSecrets(sources);
   const context = {
     ...given,
     withinMs: given.withinMs ?? DEFAULT_WITHIN_MS,
@@ -51,7 +52,7 @@ export async function deploySources(
     context.onProgress(say`deploying ${source.label}`);
     const objects = await installWatched(source, context, signal);
     // A chart may have generated other passwords than when it was first rendered.
-    secrets.push(...findManifestSecrets(objects));
+    if (source.isStandIn !== true) secrets.push(...findManifestSecrets(objects));
     installed.push(...objects);
     records.push(recordSource(source, objects));
     // The next source may need this one's webhooks. The rest of the cluster may need the next one.
@@ -65,6 +66,11 @@ export async function deploySources(
     signal,
   );
   return { sources: records, images: listRunningImages(pods, installed) };
+}
+
+/** Lists the values to mask. A stand-in's are test values, such as the host in an error. */
+export function listSecrets(sources: readonly Rendered[]): string[] {
+  return sources.flatMap(({ secrets, isStandIn }) => (isStandIn ? [] : secrets));
 }
 
 /**
@@ -124,6 +130,7 @@ export function recordSource(source: Rendered, objects: readonly ManifestObject[
     ...(chart !== undefined && release !== null && { chart, release }),
     objects: objects.length,
     podOwners: listPodOwners(source, objects),
+    ...(source.isStandIn && { standsInFor: describeStandIns(source) }),
     digest: digestObjects(objects),
     at: wallNow().toISOString(),
   };

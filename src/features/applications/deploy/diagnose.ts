@@ -2,7 +2,12 @@
 // log lines.
 
 import type { KubeClient } from "../../../core/kube/client.ts";
-import { type KubeEvent, objectName, type Pod } from "../../../core/kube/objects.ts";
+import {
+  type KubeEvent,
+  type KubeObject,
+  objectName,
+  type Pod,
+} from "../../../core/kube/objects.ts";
 import { listContainerStatuses } from "../../../core/kube/pod-status.ts";
 import { concat } from "../../../text/layout.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
@@ -44,7 +49,10 @@ export async function diagnose(
 ): Promise<Diagnosis> {
   const { pod, trouble } = waiting;
   const excerpts = await Promise.all([
-    readEvents(waiting, context, signal),
+    readEvents(pod ?? waiting.object, context, signal),
+    ...(pod?.spec?.nodeName === undefined ? listClaims(pod) : []).map((claim) =>
+      readEvents(claim, context, signal),
+    ),
     pod === undefined ? NOTHING : readLog(pod, trouble?.container, context, signal),
   ]);
   const [message = ""] = lastLines(context.mask(trouble?.message ?? "").replaceAll("\n", " "), 1);
@@ -106,12 +114,18 @@ function findImage(pod: Pod | undefined, container: string): string {
   return [...initContainers, ...containers].find(({ name }) => name === container)?.image ?? "";
 }
 
+/** Lists a pod's volume claims. A provisioner reports its refusal there, and not on the pod. */
+function listClaims(pod: Pod | undefined): readonly KubeObject[] {
+  return (pod?.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: claim }) =>
+    claim === undefined ? [] : { metadata: { ...pod?.metadata, name: claim.claimName } },
+  );
+}
+
 async function readEvents(
-  { object, pod }: Waiting,
+  subject: KubeObject,
   { kube, mask }: DiagnosisContext,
   signal: AbortSignal,
 ): Promise<Excerpt> {
-  const subject = pod ?? object;
   const { name, namespace = "" } = subject.metadata;
   const query = { namespace, fieldSelector: `involvedObject.name=${name}` };
   const listed = await orUnknown(kube.list<KubeEvent>("events", query, signal));

@@ -13,6 +13,18 @@ export function hasMovingTag(image: string): boolean {
   return completeName(image).endsWith(":latest");
 }
 
+/** Drops the tag and the digest. */
+export function repositoryName(image: string): string {
+  return image.replace(/@.*/, "").replace(/:[^/]*$/, "");
+}
+
+/** The name under which containerd keeps an image, such as "docker.io/library/shop:latest". */
+export function qualifiedName(image: string): string {
+  const name = completeName(image);
+  if (/^(?:localhost|[^/]*[.:][^/]*)\//.test(name)) return name;
+  return name.includes("/") ? `docker.io/${name}` : `docker.io/library/${name}`;
+}
+
 function completeName(image: string): string {
   const name = image.replace(/^(?:index\.)?docker\.io\//, "").replace(/^library\//, "");
   return /[:@][^/]*$/.test(name) ? name : `${name}:latest`;

@@ -1,15 +1,17 @@
 // Renders the sources of `--deploy` (charts, Kustomize folders or manifests), and finds all that is
 // wrong with them before there is a cluster.
 
-import type { DeploySpec } from "../../../core/application/deploy.ts";
+import type { DeploySource, DeploySpec, ImageMap } from "../../../core/application/deploy.ts";
 import { isSystemNamespace } from "../../../core/kube/workload-status.ts";
 import type { NeededProgram } from "../../../system/requirements.ts";
 import { say } from "../../../text/say.ts";
 import { isCustomResource, listAllObjects, listContainers } from "./documents.ts";
-import { hasMovingTag, isSameImage } from "./image-name.ts";
+import { hasMovingTag, isSameImage, repositoryName } from "./image-name.ts";
 import { findMissing } from "./missing/find-missing.ts";
 import type { SetUpProblem } from "./problems.ts";
 import { type Rendered, renderSource, resolveSource } from "./render.ts";
+import { findUnmatchedImages, replaceImages } from "./replace-images.ts";
+import { checkStandIns, toStandIn } from "./stand-ins.ts";
 
 export interface PrepareOptions {
   readonly cwd: string;
@@ -18,10 +20,16 @@ export interface PrepareOptions {
   readonly kindConfig: string | null;
 }
 
+/** One release. Its `replaceImages` map to the names under which the nodes have the images. */
+export interface Release extends DeploySpec {
+  /** The mapping for this many first `sources`, which belong to the other release too. */
+  readonly shared?: { readonly count: number; readonly replaceImages: ImageMap };
+}
+
 export interface PreparedSources {
   readonly sources: readonly Rendered[];
   readonly problems: readonly SetUpProblem[];
-  /** What is missing, but need not stop a pod. */
+  /** The missing things that need not stop a pod. */
   readonly warnings: readonly SetUpProblem[];
 }
 
@@ -31,7 +39,7 @@ const PROGRAMS = {
 };
 
 export function listNeededPrograms(spec: DeploySpec, cwd: string): readonly NeededProgram[] {
-  const types = [...spec.sources, ...(spec.upgradeFrom ?? [])].map(
+  const types = [...listStandIns(spec), ...spec.sources, ...(spec.upgradeFrom ?? [])].map(
     (source) => resolveSource(source, cwd).type,
   );
   const names = new Set(types.map((type) => (type === "chart" ? "helm" : "kubectl")));
@@ -59,42 +67,77 @@ export function hasApplication(sources: readonly Rendered[]): boolean {
 export function mayTolerateTaints(sources: readonly Rendered[]): boolean {
   return (
     sources.length === 0 ||
-    sources.some(
-      ({ documents }) =>
-        documents.length === 0 ||
-        documents.some(
-          ({ text, objects }) =>
-            /tolerations|nodeName/.test(text) || objects.some(isCustomResource),
-        ),
-    )
+    sources
+      .filter(({ isStandIn }) => isStandIn !== true)
+      .some(
+        ({ documents }) =>
+          documents.length === 0 ||
+          documents.some(
+            ({ text, objects }) =>
+              /tolerations|nodeName/.test(text) || objects.some(isCustomResource),
+          ),
+      )
   );
 }
 
 export async function prepareSources(
-  spec: DeploySpec,
+  spec: Release,
   { cwd, kubeVersion, kindConfig }: PrepareOptions,
   signal: AbortSignal,
 ): Promise<PreparedSources> {
   const isNewCluster = kindConfig !== null;
-  const sources = await Promise.all(
-    spec.sources.map((source, index) =>
-      renderSource(
-        resolveSource(source, cwd),
-        { cwd, kubeVersion, followsOthers: index > 0 || !isNewCluster },
-        signal,
+  const { replaceImages: own = {}, shared = { count: 0, replaceImages: {} } } = spec;
+  const render = async (source: DeploySource, followsOthers: boolean, images: ImageMap) => {
+    const options = { cwd, kubeVersion, followsOthers };
+    const written = await renderSource(resolveSource(source, cwd), options, signal);
+    return { written, edited: await replaceImages(written, images, options, signal) };
+  };
+  const [standIns, rendered] = await Promise.all([
+    Promise.all(listStandIns(spec).map((source) => render(source, false, {}))),
+    Promise.all(
+      spec.sources.map((source, index) =>
+        render(
+          source,
+          index > 0 || !isNewCluster,
+          index < shared.count ? shared.replaceImages : own,
+        ),
       ),
     ),
-  );
+  ]);
+  const sources = [
+    ...standIns.map(({ written }) => toStandIn(written)),
+    ...rendered.map(({ edited }) => edited),
+  ];
+  const isSealed = spec.seal !== undefined;
   const isComplete = isNewCluster && sources.every(({ documents }) => documents.length > 0);
   const isUpgrade = (spec.upgradeFrom?.length ?? 0) > 0;
-  const missing = findMissing(sources, { kubeVersion, kindConfig, images: spec.images, isUpgrade });
+  const missing = findMissing(sources, {
+    kubeVersion,
+    kindConfig,
+    images: spec.images,
+    isUpgrade,
+    isSealed,
+  });
   const problems = [
     ...sources.flatMap((source) => source.problems),
+    ...findUnmatchedImages(
+      rendered.slice(shared.count).map(({ written }) => written),
+      own,
+    ),
+    ...checkStandIns(sources, isSealed),
     ...sources.flatMap((source) => checkPullPolicies(source, spec.images)),
     ...missing.filter(({ isCertain }) => isCertain),
-    ...(isComplete && spec.needsService === true ? checkServices(sources) : []),
+    ...(isComplete && spec.needsService === true
+      ? checkServices(sources.slice(standIns.length))
+      : []),
   ];
   return { sources, problems, warnings: missing.filter(({ isCertain }) => !isCertain) };
+}
+
+/** Stand-ins share the namespace of the application, which is the last source. */
+function listStandIns({ standIns = [], sources }: DeploySpec): readonly DeploySource[] {
+  const namespace = sources.at(-1)?.namespace ?? null;
+  return standIns.map((path) => ({ path, namespace, release: null, values: [], set: [] }));
 }
 
 /**
@@ -112,7 +155,7 @@ function checkPullPolicies(
       if (!isAlwaysPulled) return [];
       return {
         what: say`${object.kind} "${object.metadata.name}" in "${label}" always pulls "${image}", so it would ignore the loaded image`,
-        advice: say`set imagePullPolicy to IfNotPresent; with the tag "latest", it defaults to Always`,
+        advice: say`set imagePullPolicy to IfNotPresent, or use ${`--replace-image ${repositoryName(image)}=${image}`} instead of --load-image`,
       };
     }),
   );

@@ -18,9 +18,13 @@ const MAX_PROBLEMS = 20;
 export function setUpError(
   code: "DEPLOY_INVALID" | "DEPLOY_FAILED",
   problems: readonly SetUpProblem[],
+  consequence?: Text,
 ): FiredrillError {
   const [only] = problems;
-  const heading = say`the set-up has ${counted(problems.length, "problem")}, so no drill was run:`;
+  const heading =
+    consequence === undefined
+      ? say`the set-up has ${counted(problems.length, "problem")}, so no drill was run:`
+      : say`the set-up has ${counted(problems.length, "problem")}, so ${consequence}:`;
   if (only !== undefined && problems.length === 1)
     return createError(code, say`${heading} ${withDetails(only, "    ")}{@sentences}`, only.advice);
   const shown = problems

@@ -38,6 +38,8 @@ export interface Source extends DeploySource {
   /** Its path as messages and reports show it. */
   readonly label: string;
   readonly namespace: string;
+  /** A chart's copy with the team's own images. */
+  readonly archive?: Buffer;
 }
 
 /** A source with its manifests, its problems, and the secret values to mask. */
@@ -47,6 +49,7 @@ export interface Rendered extends Source, Manifests {
   /** On the cluster, such a chart may render other objects than `documents`. */
   readonly asks?: ClusterQuestions;
   readonly secrets: readonly string[];
+  readonly isStandIn?: true;
 }
 
 /** Makes a source's paths absolute, and detects its type. */

@@ -15,7 +15,7 @@ import { messageText, say, type Text } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
 import { pollAtLeastOnce } from "../../../util/poll.ts";
 import { type DiagnosisContext, diagnose } from "./diagnose.ts";
-import { blameOldRelease, setUpError } from "./problems.ts";
+import { blameOldRelease, type SetUpProblem, setUpError } from "./problems.ts";
 import {
   type ClusterObjects,
   isOwnedBy,
@@ -36,6 +36,8 @@ export interface WaitContext extends DiagnosisContext {
   /** The longest time in which no pod becomes ready. */
   readonly withinMs: number;
   readonly isOldRelease?: boolean;
+  /** Finds problems outside the pods, once the deployment has failed. */
+  readonly findCauses?: (() => Promise<readonly SetUpProblem[]>) | undefined;
   readonly onProgress: (what: Text) => void;
 }
 
@@ -115,7 +117,10 @@ async function explainWaiting(
     Number(isSystemNamespace(object.metadata.namespace));
   const shown = waiting.toSorted((a, b) => isSystem(a) - isSystem(b)).slice(0, MAX_DIAGNOSES);
   const found = await Promise.all(shown.map((each) => diagnose(each, context, signal)));
-  const problems = context.isOldRelease ? found.map(blameOldRelease) : found;
+  const problems = [
+    ...(context.isOldRelease ? found.map(blameOldRelease) : found),
+    ...((await context.findCauses?.()) ?? []),
+  ];
   const noNetwork = {
     what: say`the nodes are not ready`,
     advice: say`if the cluster has no network plugin (CNI), deploy one first`,

@@ -26,6 +26,7 @@ export function assessGaps(collected: Collected): Opinion {
       { kind: "data", names: listUncheckedData(collected) },
       { kind: "workload", names: unasked.map(({ traits }) => traits.name) },
       { kind: "image", names: listUnusedImages(collected) },
+      ...listSurroundings(collected),
       {
         kind: "request",
         names: watched.flatMap(({ untested = [] }) => untested.map(({ subject }) => subject)),
@@ -98,6 +99,19 @@ function listUnusedImages({ facts, run }: Collected): readonly string[] {
   return (facts?.deployed?.images ?? []).flatMap(({ name, isUnused }) =>
     isUnused && !named.includes(name) ? [name] : [],
   );
+}
+
+/** Names the stand-ins, the calls that the seal blocked, and the policies that the probe bypassed. */
+function listSurroundings({ facts, entries }: Collected): readonly NotChecked[] {
+  const checked = entries.flatMap(({ type, data }) =>
+    type === "surroundings.checked" ? [data] : [],
+  );
+  const sources = facts?.deployed?.sources ?? [];
+  return [
+    { kind: "stand-in", names: sources.flatMap(({ standsInFor = [] }) => standsInFor) },
+    { kind: "outside", names: checked.flatMap(({ blocked }) => blocked) },
+    { kind: "policy", names: checked.flatMap(({ policies }) => policies) },
+  ];
 }
 
 function listUncheckedObjects(collected: Collected): readonly NotChecked[] {

@@ -15,7 +15,7 @@ import {
   withNote,
 } from "../../../report/document/model.ts";
 import { findingBadge, PARTIAL_SIGN } from "../../../report/opening/one-run.ts";
-import { listNames } from "../../../text/lists.ts";
+import { joinTexts, listNames } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import type { WorkloadResult } from "../core/records.ts";
 import { DEPLOYED_COLUMNS, listDeployed, tabulateWorkloads } from "./workload-table.ts";
@@ -55,6 +55,7 @@ export function deployedPart({ facts }: RunRecord): Section | null {
         columns: DEPLOYED_COLUMNS.map((title) => ({ title })),
         rows: listDeployed(deployed).map(([name, about, digest]) => [name, about, code(digest)]),
       }),
+      ...(deployed.seal ? [paragraph(describeSeal(deployed.seal.allowedHosts))] : []),
       ...(deployed.isPartial
         ? [
             paragraph(
@@ -67,6 +68,12 @@ export function deployedPart({ facts }: RunRecord): Section | null {
       ),
     ],
   };
+}
+
+function describeSeal(allowedHosts: readonly string[]): Text {
+  return allowedHosts.length === 0
+    ? say`The cluster was sealed: its pods could reach nothing outside it.`
+    : say`The cluster was sealed: outside it, its pods could reach only ${joinTexts(allowedHosts)}.`;
 }
 
 /** A remark in brackets would make each row several lines high, so it becomes a footnote. */

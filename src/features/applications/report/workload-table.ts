@@ -1,7 +1,8 @@
 // The rows of two tables that several formats show: the workloads' results, and what was deployed.
 
-import type { Deployed } from "../../../core/application/deploy.ts";
+import type { Deployed, DeployedImage } from "../../../core/application/deploy.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
+import { joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import type { WorkloadResult } from "../core/records.ts";
@@ -64,17 +65,19 @@ export function listDeployed({
   upgradedFrom = [],
 }: Deployed): readonly (readonly [name: string, about: Text, digest: string])[] {
   const describe = (all: Deployed["sources"], label = (about: Text) => about) =>
-    all.map(({ type, path, chart, namespace, objects, digest }) => {
-      const about = say`${SOURCE_TEXT[type]}, ${counted(objects, "object")}, namespace ${namespace}`;
+    all.map(({ type, path, chart, namespace, objects, digest, standsInFor }) => {
+      const about = say`${standsInFor ? say`Stand-ins` : SOURCE_TEXT[type]}, ${counted(objects, "object")}, namespace ${namespace}`;
       return [chart === undefined ? path : `${path} (${chart})`, label(about), digest] as const;
     });
   return [
     ...describe(sources),
     ...describe(upgradeTo, (about) => say`Upgrade to: ${about}`),
     ...describe(upgradedFrom, (about) => say`Upgraded from: ${about}`),
-    ...images.map(
-      ({ name, isLoaded, digest }) =>
-        [name, isLoaded ? say`Loaded image` : say`Image`, digest] as const,
-    ),
+    ...images.map((image) => [image.name, describeImage(image), image.digest] as const),
   ];
+}
+
+function describeImage({ isLoaded, replaces }: DeployedImage): Text {
+  if (replaces !== undefined) return say`Loaded image, in place of ${joinTexts(replaces)}`;
+  return isLoaded ? say`Loaded image` : say`Image`;
 }

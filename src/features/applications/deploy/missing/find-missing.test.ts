@@ -203,10 +203,10 @@ test.each([
     /^warning:/,
   ],
   [
-    "a reserved volume",
+    "a volume that is reserved for another claim",
     [
       ...claiming({ accessModes: ["ReadWriteMany"] }),
-      object("PersistentVolume", "v", { spec: { claimRef: { name: "data" } } }),
+      object("PersistentVolume", "v", { spec: { claimRef: { name: "data-web-0" } } }),
     ],
     /^warning:/,
   ],

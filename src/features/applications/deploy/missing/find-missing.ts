@@ -15,26 +15,28 @@ export interface Surroundings {
   readonly images: readonly string[];
   /** An upgrade installs these sources. What they lack is the drill's finding, or the old release has it. */
   readonly isUpgrade: boolean;
+  readonly isSealed?: boolean;
 }
 
 export function findMissing(
   sources: Sources,
-  { kubeVersion, kindConfig, images, isUpgrade }: Surroundings,
+  { kubeVersion, kindConfig, images, isUpgrade, isSealed = false }: Surroundings,
 ): readonly Missing[] {
   const entries = listEntries(sources);
   const pods = listPods(entries);
   const inFiles = [
     ...findPlaceholders(sources, entries, pods, images),
     ...findRemovedApis(entries, kubeVersion),
-    ...findOutsideHosts(entries, pods),
+    ...(isSealed ? [] : findOutsideHosts(entries, pods)),
   ].map(warnIf(isUpgrade));
   if (kindConfig === null) return inFiles;
-  // What didn't render may hold anything.
+  // A source that didn't render may hold anything.
   const isPartial = sources.some(
     ({ documents, problems }) => documents.length === 0 || problems.length > 0,
   );
   // A new cluster can only answer otherwise than no cluster if an earlier source has changed it.
   const mayDiffer = sources
+    .filter(({ isStandIn }) => isStandIn !== true)
     .slice(1)
     .some(({ asks }) => asks?.apis === true || asks?.objects === true);
   const forPods = [

@@ -2,7 +2,7 @@
 import { SUPPORTED } from "../../../../core/versions.ts";
 import { say } from "../../../../text/say.ts";
 import { groupBy } from "../../../../util/group-by.ts";
-import { apiGroup, isCustomResource, isDefinition } from "../documents.ts";
+import { apiGroup, isCustomResource, isDefinition, type ManifestObject } from "../documents.ts";
 import type { SetUpProblem } from "../problems.ts";
 import { type Entry, type Missing, readHook, type Sources, textAt } from "./manifests.ts";
 import { findWriters } from "./writers.ts";
@@ -88,7 +88,7 @@ export function findUndefinedKinds(
   return sources.flatMap((source, index) => {
     const used = entries
       .filter((each) => each.source === source && each.isInstalled)
-      .filter(({ object }) => isCustomResource(object) || ADD_ON_GROUP.test(apiGroup(object)));
+      .filter(({ object }) => needsDefinition(object));
     const isInTime = (entry: Entry): boolean => sources.indexOf(entry.source) <= index;
     // An operator may add definitions when it starts, or serve an API itself.
     const hasDefiner =
@@ -100,7 +100,7 @@ export function findUndefinedKinds(
       const isCertain = !hasDefiner || (index === 0 && !same.every(isChartHook));
       const [definition] = definedBy.get(kind) ?? [];
       if (definition === undefined)
-        return [{ ...describeUndefinedKind(source.label, kind), isCertain }];
+        return [{ ...describeUndefinedKind(source.label, kind), isCertain, isUnknownKind: true }];
       if (isInTime(definition)) return [];
       const later = definition.source.label;
       return [
@@ -112,6 +112,10 @@ export function findUndefinedKinds(
       ];
     });
   });
+}
+
+export function needsDefinition(object: ManifestObject): boolean {
+  return isCustomResource(object) || ADD_ON_GROUP.test(apiGroup(object));
 }
 
 function isChartHook({ source, object }: Entry): boolean {

@@ -10,6 +10,7 @@ import { isOnlyForTests } from "../test-hooks.ts";
 export interface Missing extends SetUpProblem {
   /** It must stop a pod or be rejected. Anything else is a warning. */
   readonly isCertain: boolean;
+  readonly isUnknownKind?: true;
 }
 
 export interface Entry {

@@ -51,6 +51,15 @@ export function findMissingLabels(
   });
 }
 
+/** Lists the labels that a kind configuration can give to workers, so that these pods fit. */
+export function listWantedLabels(pods: readonly PodEntry[]): readonly Wanted[] {
+  const wanted = pods
+    .filter(({ kind, isInstalled }) => isInstalled && kind !== "DaemonSet")
+    .flatMap(({ spec }) => listAbsent(spec, (each) => !isConfigured(each, "")))
+    .filter(({ key }) => !RESERVED.test(key));
+  return [...new Map(wanted.map((each) => [each.key, each])).values()];
+}
+
 function listAbsent(spec: unknown, isAbsent: (wanted: Wanted) => boolean): readonly Wanted[] {
   const selected = entriesAt(spec, "nodeSelector").map(([key, value]) => ({
     key,

@@ -20,7 +20,7 @@ const MAX_KEYS = 30;
 const KINDS: Readonly<Record<ReferredKind, { resource: string; advice: Text }>> = {
   Secret: {
     resource: "secrets",
-    advice: say`write Secrets with test values, and give their file to an earlier --deploy. Never copy a real login: these pods can reach whatever this machine can`,
+    advice: say`write Secrets with test values, and deploy their file first; "firedrill init --deploy" drafts them. Never copy a real login: without --sealed, these pods can reach whatever this machine can`,
   },
   ConfigMap: {
     resource: "configmaps",
@@ -44,7 +44,7 @@ const KINDS: Readonly<Record<ReferredKind, { resource: string; advice: Text }>> 
   },
 };
 
-interface Gap extends Reference {
+export interface Gap extends Reference {
   /** "shop/db", or the bare name of an object without a namespace. */
   readonly id: string;
   /** The object exists, but lacks `keys`. */
@@ -58,20 +58,7 @@ export function findMissingObjects(
   pods: readonly PodEntry[],
 ): readonly Missing[] {
   const mayWrite = findWriters(entries);
-  const known = groupBy(
-    entries.filter(({ isInstalled }) => isInstalled),
-    ({ kind, namespace, name }) => `${kind} ${identify(kind, namespace, name)}`,
-  );
-  const claimPrefixes = new Set(entries.flatMap(listClaimPrefixes));
-  const gaps = pods
-    .filter(({ isInstalled }) => isInstalled)
-    .flatMap(listReferences)
-    .filter((each) => !isBuiltIn(each))
-    .flatMap((each) => findGap(each, known))
-    .filter(
-      ({ kind, id }) =>
-        kind !== "PersistentVolumeClaim" || !claimPrefixes.has(id.replace(/-\d+$/, "")),
-    );
+  const gaps = listGaps(entries, pods);
   const isCertain = ({ kind, isOptional, pod }: Gap): boolean =>
     pod.isAwaited && !isOptional && !mayWrite(KINDS[kind].resource);
   const byObject = [...groupBy(gaps, ({ kind, id }) => `${kind} ${id}`).values()];
@@ -94,6 +81,24 @@ export function findMissingObjects(
       },
     ];
   });
+}
+
+/** Lists each reference that no source satisfies in time. */
+export function listGaps(entries: readonly Entry[], pods: readonly PodEntry[]): readonly Gap[] {
+  const known = groupBy(
+    entries.filter(({ isInstalled }) => isInstalled),
+    ({ kind, namespace, name }) => `${kind} ${identify(kind, namespace, name)}`,
+  );
+  const claimPrefixes = new Set(entries.flatMap(listClaimPrefixes));
+  return pods
+    .filter(({ isInstalled }) => isInstalled)
+    .flatMap(listReferences)
+    .filter((each) => !isBuiltIn(each))
+    .flatMap((each) => findGap(each, known))
+    .filter(
+      ({ kind, id }) =>
+        kind !== "PersistentVolumeClaim" || !claimPrefixes.has(id.replace(/-\d+$/, "")),
+    );
 }
 
 function identify(kind: string, namespace: string, name: string): string {

@@ -47,7 +47,7 @@ export function findOutsideHosts(
     {
       isCertain: false,
       what: say`pods are set up to call hosts outside the cluster: ${abbreviateList([...new Set(hosts)], 10)}`,
-      advice: say`they can reach whatever this machine can, so point them at test servers`,
+      advice: say`they can reach whatever this machine can, so add --sealed, or point them at test servers`,
     },
   ];
 }

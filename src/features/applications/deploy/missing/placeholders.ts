@@ -15,7 +15,7 @@ import {
   valueAt,
 } from "./manifests.ts";
 
-/** No valid name has these signs. A tag such as __TAG__ is valid, but nobody publishes it. */
+/** No valid name has these signs. A tag such as __TAG__ is valid, but no registry has it. */
 const IN_NAME = /[${}<>%]|__[A-Z][A-Z\d_]*__/;
 /** Many programs expand such a value themselves. */
 const WHOLE_VALUE = /^(?:\$\{\w+\}|__[A-Z][A-Z\d_]*__|#?\{\{? *\w+ *\}\}?#?|<%=.*%>)$/;

@@ -15,11 +15,13 @@ import {
 } from "./manifests.ts";
 import { findWriters } from "./writers.ts";
 
-const KIND_CLASS = "standard";
+export const KIND_CLASS = "standard";
 const KIND_PROVISIONERS = new Set(["rancher.io/local-path", "kubernetes.io/host-path"]);
 const SHARED_MODES = new Set<unknown>(["ReadWriteMany", "ReadOnlyMany"]);
 
-interface Claim {
+export interface Claim {
+  /** The claim's object, unless a template makes it. */
+  readonly name: string | undefined;
   /** "" asks for a volume without a class. */
   readonly className: string;
   readonly sharedMode: string | undefined;
@@ -32,21 +34,12 @@ export function findMissingStorage(
 ): readonly Missing[] {
   const ofKind = (wanted: string): readonly Entry[] =>
     entries.filter(({ kind }) => kind === wanted);
-  const written = new Map(
-    ofKind("PersistentVolumeClaim").map((each) => [`${each.namespace}/${each.name}`, each.object]),
-  );
-  const withVolumes = new Set(
-    ofKind("PersistentVolume").map(({ object }) => readClass(object) ?? ""),
-  );
   const provisioners = new Map(
     ofKind("StorageClass").map(({ name, object }) => [name, textAt(object, "provisioner") ?? ""]),
   );
   const mayProvision = findWriters(entries)("persistentvolumes");
   const mayBind = mayProvision || entries.some(changesBinding);
-  const claims = pods
-    .filter(({ isInstalled }) => isInstalled)
-    .flatMap((pod) => listClaims(pod, written))
-    .filter(({ className }) => !withVolumes.has(className));
+  const claims = listOpenClaims(entries, pods);
   const groups = groupBy(claims, ({ className, sharedMode }) => `${className} ${sharedMode}`);
   return [...groups.values()].flatMap((same) => {
     const [first] = same;
@@ -66,10 +59,37 @@ export function findMissingStorage(
   });
 }
 
-/** A volume that is reserved for a claim binds whatever its class, and the provisioner can be set to share. */
-function changesBinding({ kind, name, object }: Entry): boolean {
+/** Lists the claims for which the sources bring no volume. */
+export function listOpenClaims(
+  entries: readonly Entry[],
+  pods: readonly PodEntry[],
+): readonly Claim[] {
+  const written = new Map(
+    entries
+      .filter(({ kind }) => kind === "PersistentVolumeClaim")
+      .map((each) => [`${each.namespace}/${each.name}`, each.object]),
+  );
+  const volumes = entries.flatMap(({ kind, object }) =>
+    kind === "PersistentVolume" ? [object] : [],
+  );
+  const reserved = new Set(
+    volumes.flatMap((each) => textAt(each, "spec", "claimRef", "name") ?? []),
+  );
+  const withVolumes = new Set(
+    volumes.flatMap((each) => (valueAt(each, "spec", "claimRef") ? [] : (readClass(each) ?? ""))),
+  );
+  return pods
+    .filter(({ isInstalled }) => isInstalled)
+    .flatMap((pod) => listClaims(pod, written))
+    .filter(({ className, name = "" }) => !withVolumes.has(className) && !reserved.has(name));
+}
+
+/** A volume may be reserved for a template's claim, and the provisioner can be set to share. */
+function changesBinding({ kind, name, object, source }: Entry): boolean {
+  const isReserved =
+    kind === "PersistentVolume" && textAt(object, "spec", "claimRef", "name") !== undefined;
   return (
-    (kind === "PersistentVolume" && textAt(object, "spec", "claimRef", "name") !== undefined) ||
+    (isReserved && source.isStandIn !== true) ||
     (kind === "ConfigMap" && name === "local-path-config")
   );
 }
@@ -88,6 +108,7 @@ function listClaims(pod: PodEntry, written: ReadonlyMap<string, unknown>): reado
   return [...inVolumes, ...templates]
     .filter((claim) => claim !== undefined && textAt(claim, "spec", "volumeName") === undefined)
     .map((claim) => ({
+      name: [...written.values()].includes(claim) ? textAt(claim, "metadata", "name") : undefined,
       className: readClass(claim) ?? KIND_CLASS,
       sharedMode: listAt(claim, "spec", "accessModes")
         .filter((mode) => SHARED_MODES.has(mode))

@@ -23,14 +23,23 @@ export async function prepareOldSources(
     const advice = say`give each --upgrade-from a --deploy`;
     return { sources: [], problems: [{ what, advice }], warnings: [] };
   }
+  const wanted = next.sources.slice(-spec.sources.length);
   const sources = spec.sources.map((source, index) => {
     const old = upgradeFrom[index - shared];
     if (old === undefined) return source;
     const isChart = resolveSource(old, options.cwd).type === "chart";
-    const release = old.release ?? (isChart ? next.sources[index]?.release : null) ?? null;
+    const release = old.release ?? (isChart ? wanted[index]?.release : null) ?? null;
     return { ...old, namespace: old.namespace ?? source.namespace, release };
   });
-  const old = await prepareSources({ ...spec, sources, upgradeFrom: [] }, options, signal);
+  const images = {
+    replaceImages: spec.replaceOldImages ?? {},
+    shared: { count: shared, replaceImages: spec.replaceImages ?? {} },
+  };
+  const old = await prepareSources(
+    { ...spec, ...images, sources, upgradeFrom: [] },
+    options,
+    signal,
+  );
   const known = new Set(next.problems.map(({ what }) => messageText(what)));
   const problems = [
     ...old.problems.filter(({ what }) => !known.has(messageText(what))).map(blameOldRelease),

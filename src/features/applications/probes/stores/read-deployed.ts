@@ -1,6 +1,7 @@
 // Reads the cluster's objects in which Firedrill looks for stores, such as databases, and for their
 // logins. All other files in this folder only compute.
 
+import { isStandIn } from "../../../../core/application/stand-in.ts";
 import {
   controls,
   findWorkloadName,
@@ -61,7 +62,9 @@ export async function readDeployed(kube: Kube, signal: AbortSignal): Promise<Dep
       compareText(b.metadata.creationTimestamp ?? "", a.metadata.creationTimestamp ?? ""),
     );
   const running = groupBy(
-    pods.filter((pod) => ownerKind(pod) !== "Job" && !isMirrorPod(pod) && !isOwnPod(pod)),
+    pods.filter(
+      (pod) => ownerKind(pod) !== "Job" && !isMirrorPod(pod) && (!isOwnPod(pod) || isStandIn(pod)),
+    ),
     (pod) => findWorkloadName(pod, names) ?? podWorkloadName(pod),
   );
   const podless = objects.controllers

@@ -12,7 +12,6 @@ import { listWorkloads, WORKLOAD_KINDS } from "../../../../core/kube/workload-st
 import { retryRead } from "../../../../core/patient-read.ts";
 import type { DeployedReleases } from "../../../../core/target/releases.ts";
 import type { TargetHost } from "../../../../core/target/target-type.ts";
-import { IMAGES } from "../../../../core/versions.ts";
 import { createObject, untilNodesReady } from "../../../../operations/kube/fill.ts";
 import type { Manifest } from "../../../../operations/kube/sample-workloads.ts";
 import { requirePrograms } from "../../../../system/requirements.ts";
@@ -25,33 +24,28 @@ import {
   createKind,
   removeUnfinished,
 } from "../../../../targets/kind/create.ts";
-import { readDeployed, writeDeployed } from "../../../../targets/kind/deployed.ts";
+import {
+  readDeployed,
+  readSeal,
+  writeDeployed,
+  writeSeal,
+} from "../../../../targets/kind/deployed.ts";
 import { type RelayMode, reachKindApi, relayMode } from "../../../../targets/kind/reach.ts";
 import { isOwnCluster, readRecord } from "../../../../targets/kind/record.ts";
+import { abbreviateList } from "../../../../text/lists.ts";
 import { say, type Text } from "../../../../text/say.ts";
-import { orUnknown } from "../../../../util/attempt.ts";
+import { bestEffort, orUnknown } from "../../../../util/attempt.ts";
 import { deadline } from "../../../../util/clock.ts";
+import { whileAdmitting } from "../../deploy/admit-probes.ts";
 import { deploySources } from "../../deploy/deploy.ts";
-import { isSameImage } from "../../deploy/image-name.ts";
-import {
-  hasApplication,
-  listNeededPrograms,
-  mayTolerateTaints,
-  type PrepareOptions,
-  prepareSources,
-} from "../../deploy/prepare.ts";
-import { describeWarning, setUpError } from "../../deploy/problems.ts";
-import { prepareOldSources } from "../../deploy/release/old-sources.ts";
-import type { Rendered } from "../../deploy/render.ts";
-import {
-  describeMissingImage,
-  findImage,
-  type LocalImage,
-  loadImages,
-  markUnused,
-} from "./images.ts";
+import { hasApplication, listNeededPrograms, mayTolerateTaints } from "../../deploy/prepare.ts";
+import type { SetUpProblem } from "../../deploy/problems.ts";
+import { listRedirects } from "../../deploy/stand-ins.ts";
+import { loadImages, markUnused } from "./images.ts";
 import { mergeRecords, sourceKey } from "./merge-records.ts";
+import { type Deployment, prepare } from "./prepare.ts";
 import { openReleases } from "./releases.ts";
+import { listBlocked, prepareNodes, sealCluster } from "./seal/seal.ts";
 
 const NODES_READY_MS = 600_000;
 const POLL_MS = 250;
@@ -59,16 +53,6 @@ const PROBES: Manifest = {
   resource: "namespaces",
   object: { apiVersion: "v1", kind: "Namespace", metadata: { name: PROBES_NAMESPACE } },
 };
-
-interface Deployment {
-  readonly sources: readonly Rendered[];
-  /** What an upgrade will replace the last of `sources` with. */
-  readonly next: readonly Rendered[];
-  readonly images: readonly LocalImage[];
-  /** The probing pod's image, if this machine can spare the nodes a pull. */
-  readonly probeImage: LocalImage | null;
-  readonly withinMs: number | null;
-}
 
 interface Destination {
   readonly home: string;
@@ -118,15 +102,24 @@ async function createWithImages(
   signal: AbortSignal,
 ): Promise<boolean> {
   const failed = new AbortController();
+  const within = AbortSignal.any([signal, failed.signal]);
+  let preparing: Promise<unknown> = Promise.resolve();
   let loading: Promise<boolean | null> = Promise.resolve(false);
+  const onNodesStarted = (): void => {
+    // The seal's proof refuses a node on which this has failed.
+    if (deployment.seal !== undefined) preparing = bestEffort(prepareNodes(options.name, within));
+  };
   const onNodesUp = (): void => {
-    loading = orUnknown(
-      loadAllImages(deployment, options, AbortSignal.any([signal, failed.signal])),
-    );
+    loading = orUnknown(preparing.then(() => loadAllImages(deployment, options, within)));
   };
   try {
     await createKind(
-      { ...options, onNodesUp, deployment: { hasApplication: hasApplication(deployment.sources) } },
+      {
+        ...options,
+        onNodesStarted,
+        onNodesUp,
+        deployment: { hasApplication: hasApplication(deployment.sources) },
+      },
       signal,
     );
   } catch (error) {
@@ -137,9 +130,9 @@ async function createWithImages(
   return (await loading) === true;
 }
 
-/** Loads the images into the nodes. False if only the probe's failed, which a node can pull. */
+/** Loads the images into the nodes. False if only those failed that a node can pull. */
 async function loadAllImages(
-  { sources, next, images, probeImage }: Deployment,
+  { sources, next, images, controlPlaneImages }: Deployment,
   { name, throwAway, onProgress }: Pick<Destination, "name" | "throwAway" | "onProgress">,
   signal: AbortSignal,
 ): Promise<boolean> {
@@ -148,11 +141,13 @@ async function loadAllImages(
   const listNodes = (role: string): readonly string[] =>
     containers.flatMap((node) => (node.role === role ? node.name : []));
   // The control plane's taint keeps other pods off it, so it needs none of their images.
-  const users =
-    throwAway === true && !mayTolerateTaints([...sources, ...next]) ? listNodes("worker") : [];
+  const workers = listNodes("worker");
+  const isOnWorkers =
+    throwAway === true && workers.length > 0 && !mayTolerateTaints([...sources, ...next]);
+  const users = isOnWorkers ? workers : [...workers, ...listNodes("control-plane")];
   const [own, probe] = await Promise.allSettled([
     loadImages(name, images, users, signal),
-    loadImages(name, probeImage === null ? [] : [probeImage], listNodes("control-plane"), signal),
+    loadImages(name, controlPlaneImages, listNodes("control-plane"), signal),
   ]);
   if (own.status === "rejected") throw own.reason;
   return probe.status === "fulfilled";
@@ -178,44 +173,21 @@ export async function deployToExisting(
       say`use a disposable cluster: --target kind`,
     );
   await requirePrograms(listNeededPrograms(spec, cwd));
+  // A seal is never lifted.
+  const seal = spec.seal ?? readSeal(home, name);
+  if (seal !== undefined && readSeal(home, name) === undefined)
+    throw createError(
+      "GUARD_REFUSED",
+      say`kind cluster "${name}" was created without a seal, and can't get one later`,
+      say`delete it, and create it with --sealed: firedrill down kind:${name}`,
+    );
   const deployment = await prepare(
-    spec,
+    { ...spec, ...(seal && { seal }) },
     { cwd, kubeVersion: null, kindConfig: null, onProgress },
     signal,
   );
   const destination = { home, name, relay: relayMode(env), hasNetwork: false, onProgress };
   return await deploy(deployment, destination, signal);
-}
-
-/**
- * Renders the sources of both releases, and finds the images. Throws DEPLOY_INVALID with all
- * problems that show without a cluster.
- */
-async function prepare(
-  spec: DeploySpec,
-  options: PrepareOptions & Pick<Destination, "onProgress">,
-  signal: AbortSignal,
-): Promise<Deployment> {
-  const needsProbeImage =
-    options.kindConfig !== null &&
-    !spec.images.some((name) => isSameImage(name, IMAGES.serviceProbe));
-  const [wanted, probeImage, ...images] = await Promise.all([
-    prepareSources(spec, options, signal),
-    needsProbeImage ? findImage(IMAGES.serviceProbe, options.cwd, signal) : null,
-    ...spec.images.map((name) => findImage(name, options.cwd, signal)),
-  ]);
-  const upgraded = spec.upgradeFrom?.length ?? 0;
-  const old = upgraded === 0 ? null : await prepareOldSources(spec, wanted, options, signal);
-  for (const warning of [...wanted.warnings, ...(old?.warnings ?? [])])
-    options.onProgress(describeWarning(warning));
-  const problems = [...wanted.problems, ...(old?.problems ?? [])];
-  const missing = spec.images.filter((_name, index) => images[index] === null);
-  if (problems.length + missing.length > 0)
-    throw setUpError("DEPLOY_INVALID", [...problems, ...missing.map(describeMissingImage)]);
-  const found = images.filter((image) => image !== null);
-  const { sources } = old ?? wanted;
-  const next = old === null ? [] : wanted.sources.slice(-upgraded);
-  return { sources, next, images: found, probeImage, withinMs: spec.withinMs };
 }
 
 /** Installs and records the sources. If they are an old release, returns both releases. */
@@ -224,7 +196,7 @@ async function deploy(
   destination: Destination,
   signal: AbortSignal,
 ): Promise<DeployedReleases | null> {
-  const { sources, next, images, withinMs } = deployment;
+  const { sources, next, images, withinMs, seal } = deployment;
   const { home, name, relay = "auto", hasNetwork, hasImages, onProgress } = destination;
   const containers = await kindContainers(name, signal);
   const nodes = containers.filter(({ role }) => role !== "load-balancer");
@@ -239,6 +211,11 @@ async function deploy(
   if (hasImages !== true) await loadAllImages(deployment, destination, signal);
   // Deleting a namespace for its probing pod would cost every run six seconds.
   await createObject(kube, PROBES, signal);
+  if (seal !== undefined) {
+    writeSeal(home, name, seal);
+    await sealCluster(kube, { containers, ...seal, redirects: listRedirects(sources) }, signal);
+    onProgress(say`sealed the cluster: calls from pods to a listener outside it did not arrive`);
+  }
   // Pods that are placed before all nodes are ready would gather on the first.
   if (hasNetwork) {
     using budget = deadline(
@@ -252,13 +229,15 @@ async function deploy(
   const isOldRelease = next.length > 0;
   const before = await readGenerations(kube, signal);
   const context = { kube, kubeconfig, withinMs, isOldRelease, onProgress };
-  const deployed = await deploySources(sources, context, signal);
+  const findCauses = seal && (() => explainBlocked(kube, name, signal));
+  const install = () => deploySources(sources, { ...context, findCauses }, signal);
+  const deployed = await whileAdmitting(kube, install, signal);
   const loaded = markUnused(images, deployed.images, [...sources, ...next]);
   for (const image of loaded.filter(({ isUnused }) => isUnused))
     onProgress(
       say`warning: no pod uses the loaded image ${image.name}, so it won't be tested; give your manifests or values exactly that name`,
     );
-  writeDeployed(home, name, mergeRecords(earlier, deployed, loaded));
+  writeDeployed(home, name, { ...mergeRecords(earlier, deployed, loaded), ...(seal && { seal }) });
   const after = await readGenerations(kube, signal);
   const hasReplaced =
     deployed.sources.some((source) => replacesSource(earlier, source)) ||
@@ -272,6 +251,22 @@ async function deploy(
   return isOldRelease
     ? await openReleases(sources, next, { home, name, kubeconfig }, signal)
     : null;
+}
+
+/** Names what the seal blocked, which may be the reason that a pod doesn't start. */
+async function explainBlocked(
+  kube: KubeClient,
+  name: string,
+  signal: AbortSignal,
+): Promise<readonly SetUpProblem[]> {
+  const blocked = await listBlocked(kube, name, signal);
+  if (blocked.length === 0) return [];
+  return [
+    {
+      what: say`the seal blocked calls to ${abbreviateList(blocked, 10)}`,
+      advice: say`if the application needs one of them to start, give it a stand-in; list it in allowHosts only if a pull request may safely change it`,
+    },
+  ];
 }
 
 /**

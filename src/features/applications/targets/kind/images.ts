@@ -6,14 +6,14 @@ import { resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { DeployedImage } from "../../../../core/application/deploy.ts";
 import { IMAGES, KIND_VERSION } from "../../../../core/versions.ts";
-import { docker } from "../../../../nodes/access/docker/command.ts";
+import { docker, dockerOrThrow } from "../../../../nodes/access/docker/command.ts";
 import { tarPieces } from "../../../../system/tar.ts";
 import { kind } from "../../../../targets/kind/kind-command.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { ownField, parseJson } from "../../../../util/json.ts";
 import { isCustomResource, listAllObjects, listContainers } from "../../deploy/documents.ts";
-import { isSameImage } from "../../deploy/image-name.ts";
+import { isSameImage, qualifiedName, repositoryName } from "../../deploy/image-name.ts";
 import { type SetUpProblem, setUpError } from "../../deploy/problems.ts";
 import { lastLines } from "../../deploy/programs.ts";
 import type { Rendered } from "../../deploy/render.ts";
@@ -25,6 +25,14 @@ export interface LocalImage extends DeployedImage {
   readonly archive: string | null;
   /** The names that pods can use. Empty for an archive that doesn't list them. */
   readonly tags: readonly string[];
+}
+
+/**
+ * The name under which pods run an image that replaces a deployed one. It changes with each build,
+ * so that a kept cluster replaces its pods, and two releases may use one tag.
+ */
+export function buildName({ name, digest }: DeployedImage): string {
+  return `${repositoryName(name)}:build-${digest.replace("sha256:", "").slice(0, 12)}`;
 }
 
 /** Finds an image as a .tar archive or in the local Docker. Null if it is in neither. */
@@ -78,7 +86,9 @@ export function markUnused(
   ];
   const isUsed = (tag: string): boolean => used.some((name) => isSameImage(name, tag));
   return images.map((image) =>
-    image.tags.length === 0 || image.tags.some(isUsed) ? image : { ...image, isUnused: true },
+    image.tags.length === 0 || image.replaces !== undefined || image.tags.some(isUsed)
+      ? image
+      : { ...image, isUnused: true },
   );
 }
 
@@ -97,7 +107,7 @@ export function describeMissingImage(name: string): SetUpProblem {
   };
 }
 
-/** Loads the images into `nodes`, or into all nodes if that is empty. */
+/** Loads the images into `nodes`. */
 export async function loadImages(
   cluster: string,
   images: readonly LocalImage[],
@@ -117,6 +127,13 @@ export async function loadImages(
     const args = ["load", type, ...where, "--", ...what];
     const { exitCode, stderrTail } = await kind(args, { timeoutMs: LOAD_MS }, signal);
     if (exitCode !== 0) throw setUpError("DEPLOY_FAILED", [explainFailure(what, stderrTail)]);
+  }
+  for (const image of images.filter(({ replaces }) => replaces !== undefined)) {
+    const tag = ["ctr", "--namespace=k8s.io", "images", "tag", "--force"];
+    const both = [image.name, buildName(image)].map(qualifiedName);
+    await Promise.all(
+      nodes.map((node) => dockerOrThrow(["exec", node, ...tag, ...both], {}, signal)),
+    );
   }
 }
 

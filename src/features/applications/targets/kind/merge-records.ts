@@ -7,6 +7,7 @@ import type {
   DeployedSource,
 } from "../../../../core/application/deploy.ts";
 import { isSameImage } from "../../deploy/image-name.ts";
+import { buildName } from "./images.ts";
 
 /** Identifies a source across deployments, by its namespace and its Helm release or path. */
 export function sourceKey({ namespace, release, path }: DeployedSource): string {
@@ -20,13 +21,14 @@ export function mergeRecords(
   loaded: readonly DeployedImage[],
 ): Deployed {
   const sources = [...earlier, ...now.sources];
-  const running = now.images.filter(
-    (image) => !loaded.some(({ name }) => isSameImage(name, image.name)),
-  );
+  const running = now.images
+    .filter((image) => !loaded.some(({ name }) => isSameImage(name, image.name)))
+    .filter((image) => !loaded.map(buildName).some((name) => isSameImage(name, image.name)));
   return {
     sources: [...new Map(sources.map((source) => [sourceKey(source), source])).values()],
     images: [
-      ...loaded.map(({ name, digest, isLoaded, isUnused }) => ({
+      ...loaded.map(({ name, digest, isLoaded, isUnused, replaces }) => ({
+        ...(replaces && { replaces }),
         name,
         digest,
         isLoaded,

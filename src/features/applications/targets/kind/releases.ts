@@ -8,7 +8,8 @@ import { retryRead } from "../../../../core/patient-read.ts";
 import type { DeployedReleases } from "../../../../core/target/releases.ts";
 import { readDeployed, writeDeployed } from "../../../../targets/kind/deployed.ts";
 import { shellWords } from "../../../../util/shell-words.ts";
-import { listRunningImages, recordSource } from "../../deploy/deploy.ts";
+import { whileAdmitting } from "../../deploy/admit-probes.ts";
+import { listRunningImages, listSecrets, recordSource } from "../../deploy/deploy.ts";
 import { listAllObjects } from "../../deploy/documents.ts";
 import { changeRelease } from "../../deploy/release/change.ts";
 import { readRevision } from "../../deploy/release/helm-stages.ts";
@@ -44,7 +45,7 @@ export async function openReleases(
       return { old, new: next[index] ?? old, revision };
     }),
   );
-  const mask = createMask([...sources, ...next].flatMap(({ secrets }) => secrets));
+  const mask = createMask(listSecrets([...sources, ...next]));
   const first = readDeployed(home, name) ?? { sources: [], images: [] };
   const oldKeys = new Set(pairs.map(({ old }) => sourceKey(recordRendered(old))));
   const isOld = (source: DeployedSource): boolean => oldKeys.has(sourceKey(source));
@@ -61,7 +62,11 @@ export async function openReleases(
     );
     installed = null;
     writeDeployed(home, name, { ...before, isPartial: true });
-    const changed = await changeRelease(op, stages, context, within);
+    const changed = await whileAdmitting(
+      kube,
+      () => changeRelease(op, stages, context, within),
+      within,
+    );
     touched = [...changed.workloads.replaced, ...changed.workloads.stuck];
     if (changed.status !== "done") return changed;
     if (op.to === "old") writeDeployed(home, name, before);
@@ -74,7 +79,7 @@ export async function openReleases(
         { sources: next.map(recordRendered), images: listRunningImages(pods, objects) },
         first.images.filter(({ isLoaded }) => isLoaded),
       );
-      writeDeployed(home, name, { ...after, upgradedFrom: first.sources.filter(isOld) });
+      writeDeployed(home, name, { ...first, ...after, upgradedFrom: first.sources.filter(isOld) });
     }
     installed = op.to;
     return changed;

@@ -1,0 +1,3 @@
+FROM node:24-bookworm-slim
+COPY notes.js /
+ENTRYPOINT ["node", "/notes.js"]

@@ -1,0 +1,2 @@
+migration: CREATE TABLE IF NOT EXISTS notes (text text)
+preStopSeconds: 5

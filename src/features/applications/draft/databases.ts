@@ -1,0 +1,174 @@
+// Drafts an empty PostgreSQL, MySQL or Redis for each that the application needs and doesn't bring.
+
+import { say } from "../../../text/say.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import { repositoryName } from "../deploy/image-name.ts";
+import { type Entry, listAt, textAt, valueAt } from "../deploy/missing/manifests.ts";
+import { type DatabaseSetting, type Engine, findEngine, readScheme } from "./database-settings.ts";
+import type { DraftPart } from "./part.ts";
+import type { Repository } from "./repository.ts";
+import { draftServer, isElsewhere, readAddress } from "./server.ts";
+import { TEST_PASSWORD } from "./test-values.ts";
+import { listHints } from "./variables.ts";
+
+export interface DraftedServers extends DraftPart {
+  /** The values that lead the application to these servers, by the variable's name. */
+  readonly values: ReadonlyMap<string, string>;
+}
+
+interface Login {
+  readonly host: string;
+  readonly port: string;
+  readonly user: string;
+  /** Empty for a Redis without one. */
+  readonly password: string;
+  readonly database: string;
+}
+
+export interface Surroundings {
+  readonly entries: readonly Entry[];
+  readonly repository: Repository;
+  readonly namespace: string;
+}
+
+const ENGINES = {
+  postgres: { title: "PostgreSQL", image: "postgres:17", port: 5432, scheme: "postgresql" },
+  mysql: { title: "MySQL", image: "mysql:8.4", port: 3306, scheme: "mysql" },
+  redis: { title: "Redis", image: "redis:7", port: 6379, scheme: "redis" },
+} as const;
+/** These images take the same variables as the official ones. */
+const COMPATIBLE = /(?:^|\/)(?:postgres|postgis|pgvector|timescaledb|mysql|mariadb|redis|valkey)$/;
+
+export function draftDatabases(
+  settings: readonly DatabaseSetting[],
+  around: Surroundings,
+): readonly DraftedServers[] {
+  return [...groupBy(settings, ({ engine }) => engine)].map(([engine, own]) =>
+    draftDatabase(engine, own, around),
+  );
+}
+
+function draftDatabase(
+  engine: Engine,
+  settings: readonly DatabaseSetting[],
+  around: Surroundings,
+): DraftedServers {
+  const { entries, repository, namespace } = around;
+  const { title, image, port } = ENGINES[engine];
+  const locating = settings.filter(({ part }) => part === "url" || part === "host");
+  const addresses = locating.flatMap(({ value = "" }) => readAddress(value) ?? []);
+  const outside = addresses.filter(({ host }) => isElsewhere(host, entries));
+  const own = findOwnService(engine, entries);
+  const readPlain = (part: DatabaseSetting["part"]): string | undefined =>
+    settings.find((each) => each.part === part && /^[\w-]+$/.test(each.value ?? ""))?.value;
+  const hasPassword =
+    engine !== "redis" || settings.some(({ part, slot }) => part === "password" && slot);
+  const name = `stand-in-${engine}`;
+  const login = {
+    host: own === undefined ? `${name}.${namespace}` : `${own.name}.${own.namespace}`,
+    port: readPlain("port") ?? String(port),
+    user:
+      readPlain("user") ??
+      addresses.find(({ user }) => user)?.user ??
+      (engine === "redis" ? "default" : "app"),
+    password: hasPassword ? TEST_PASSWORD : "",
+    database:
+      readPlain("database") ??
+      addresses.find(({ database }) => database)?.database ??
+      (engine === "redis" ? "0" : "app"),
+  };
+  const hints = listHints(repository);
+  const values = new Map(
+    settings.map(({ name: variable, part }) => [
+      variable,
+      part === "url" ? writeUrl(engine, login, variable, hints.get(variable) ?? "") : login[part],
+    ]),
+  );
+  const needing = locating.filter(
+    ({ slot, value = "" }) =>
+      (slot && own === undefined) || outside.some(({ host }) => host === readAddress(value)?.host),
+  );
+  if (needing.length === 0) return { objects: [], guesses: [], values };
+  const variables = [...new Set(needing.map((each) => each.name))].join(", ");
+  const server = {
+    name,
+    namespace,
+    image: findComposeImage(engine, repository) ?? image,
+    ...configure(engine, login),
+    port,
+    aliasPorts: [Number(login.port) || port, ...outside.flatMap((each) => each.port ?? [])],
+    hosts: outside.map(({ host }) => host),
+  };
+  return {
+    objects: draftServer(
+      server,
+      `An empty ${title}, guessed from ${variables}. Use the version that you run.`,
+    ),
+    guesses: [say`an empty ${title} (${server.image}) for ${variables}`],
+    values,
+  };
+}
+
+function configure(engine: Engine, { user, password, database }: Login) {
+  switch (engine) {
+    case "postgres": {
+      // A password from the chart's own Secret is never read, so the server takes any.
+      const trust = { POSTGRES_HOST_AUTH_METHOD: "trust" };
+      return {
+        environment: {
+          POSTGRES_USER: user,
+          POSTGRES_PASSWORD: password,
+          POSTGRES_DB: database,
+          ...trust,
+        },
+      };
+    }
+    case "mysql": {
+      const account = user !== "root" && { MYSQL_USER: user, MYSQL_PASSWORD: password };
+      return {
+        environment: { MYSQL_ROOT_PASSWORD: password, MYSQL_DATABASE: database, ...account },
+      };
+    }
+    case "redis":
+      return { environment: {}, args: password === "" ? [] : ["--requirepass", password] };
+  }
+}
+
+/** `hint` is the variable's value on a developer's machine, whose scheme may name a driver. */
+function writeUrl(
+  engine: Engine,
+  { host, port, user, password, database }: Login,
+  variable: string,
+  hint: string,
+): string {
+  const isJdbc = /JDBC|DATASOURCE/i.test(variable) && engine !== "redis";
+  const scheme =
+    readScheme(hint)?.replace("rediss", "redis") ??
+    `${isJdbc ? "jdbc:" : ""}${ENGINES[engine].scheme}`;
+  const place = `${host}:${port}/${database}`;
+  if (scheme.startsWith("jdbc:")) return `${scheme}://${place}?user=${user}&password=${password}`;
+  return password === "" ? `${scheme}://${place}` : `${scheme}://${user}:${password}@${place}`;
+}
+
+function findComposeImage(engine: Engine, { compose }: Repository): string | undefined {
+  return compose
+    .flatMap(({ image }) => image ?? [])
+    .find(
+      (image) =>
+        findEngine(image) === engine &&
+        COMPATIBLE.test(repositoryName(image)) &&
+        !image.includes("bitnami"),
+    );
+}
+
+function findOwnService(engine: Engine, entries: readonly Entry[]): Entry | undefined {
+  const services = entries.filter(
+    ({ kind, object }) =>
+      kind === "Service" &&
+      textAt(object, "spec", "externalName") === undefined &&
+      listAt(object, "spec", "ports").some(
+        (each) => valueAt(each, "port") === ENGINES[engine].port,
+      ),
+  );
+  return services.find(({ name }) => !/headless|-hl$|replica|read/.test(name)) ?? services[0];
+}

@@ -1,0 +1,216 @@
+// Seals a kind cluster against accidents: its pods reach nothing outside it but the listed hosts.
+
+import { isIPv4 } from "node:net";
+import {
+  type AllowedHost,
+  parseAllowedHost,
+} from "../../../../../core/application/allowed-host.ts";
+import { createError, type FiredrillError } from "../../../../../core/errors.ts";
+import type { KubeClient } from "../../../../../core/kube/client.ts";
+import type { KubeObject, Pod } from "../../../../../core/kube/objects.ts";
+import { retryRead } from "../../../../../core/patient-read.ts";
+import { docker } from "../../../../../nodes/access/docker/command.ts";
+import { readScript } from "../../../../../system/read-script.ts";
+import { type KindContainer, kindContainers } from "../../../../../targets/kind/cluster.ts";
+import { abbreviateList } from "../../../../../text/lists.ts";
+import { type Message, say } from "../../../../../text/say.ts";
+import { orUnknown } from "../../../../../util/attempt.ts";
+import { sha256 } from "../../../../../util/digest.ts";
+import { setUpError } from "../../../deploy/problems.ts";
+import { type Listener, startListener } from "./listener.ts";
+import {
+  type ResolvedHost,
+  readBlockedNames,
+  writeAddressRules,
+  writeCorefile,
+  writeLookupRules,
+} from "./rules.ts";
+
+/** The group is one that images don't use, and that rootless Docker still maps. */
+const FUNCTIONS = readScript(import.meta.url, "seal.sh", {
+  FOLDER: "/var/lib/firedrill-seal",
+  GROUP: 63_517,
+});
+const DNS = { namespace: "kube-system" };
+const MAX_LOG_LINES = 20_000;
+const WAYS = ["tcp", "udp", "dns"];
+
+export interface SealRequest {
+  readonly containers: readonly KindContainer[];
+  readonly allowedHosts: readonly string[];
+  /** From an outside host to the Service of its stand-in. */
+  readonly redirects: ReadonlyMap<string, string>;
+}
+
+/** Prepares the nodes of a new cluster for their seal, before Kubernetes starts on them. */
+export async function prepareNodes(cluster: string, signal: AbortSignal): Promise<void> {
+  const nodes = (await kindContainers(cluster, signal)).filter(
+    ({ role }) => role !== "load-balancer",
+  );
+  await Promise.all(nodes.map((node) => call(node, ["set_group"], signal)));
+}
+
+/**
+ * Seals every node, and proves it: calls to a listener outside the cluster must arrive while it is
+ * listed, and must not afterwards. Throws GUARD_REFUSED otherwise.
+ */
+export async function sealCluster(
+  kube: KubeClient,
+  { containers, allowedHosts, redirects }: SealRequest,
+  signal: AbortSignal,
+): Promise<void> {
+  const nodes = containers.filter(({ role }) => role !== "load-balancer");
+  const [first] = nodes;
+  if (first === undefined) throw unproved(say`the cluster has no node`);
+  const hosts = await resolveHosts(
+    first,
+    allowedHosts.flatMap((each) => parseAllowedHost(each) ?? []),
+    signal,
+  );
+  const members = containers.map(({ name, address }) => `${name}=${address}`);
+  const seal = (node: KindContainer, listed: readonly ResolvedHost[]): Promise<string> => {
+    const names = [...containers.map(({ name }) => name), ...listed.map(({ host }) => host)];
+    return call(
+      node,
+      ["seal", writeAddressRules(listed), writeLookupRules(names), ...members],
+      signal,
+    );
+  };
+  await using listener = await startListener(first, signal);
+  const own = { host: listener.name, port: listener.port, addresses: [listener.address] };
+  await Promise.all(
+    nodes.map(async (node) => {
+      await seal(node, [...hosts, own]);
+      await call(node, ["keep_seal", FUNCTIONS], signal);
+      await requireOnly(["host", "pod", "pull"], node, listener, signal);
+      await seal(node, hosts);
+      await requireOnly(["pull"], node, listener, signal);
+      await call(node, ["forget_blocked"], signal);
+    }),
+  );
+  await sealDns(kube, hosts, redirects, signal);
+}
+
+/** Calls the listener from the node's network, a pod's and as containerd. Only `callers` may get through. */
+async function requireOnly(
+  callers: readonly string[],
+  node: KindContainer,
+  listener: Listener,
+  signal: AbortSignal,
+): Promise<void> {
+  const word = `${node.name}-${callers.length}`;
+  const resolved = await call(
+    node,
+    ["call_listener", listener.address, listener.name, word],
+    signal,
+  );
+  const expected = callers.flatMap((caller) => WAYS.map((way) => `${word}-${caller}-${way}`));
+  // containerd calls last, so every other call that got through has arrived by then.
+  const arrived = await listener.awaitWords(expected.filter((each) => !each.endsWith("-dns")));
+  const seen = [...arrived, ...resolved.split("\n")].filter((each) => each.startsWith(`${word}-`));
+  const describe = (words: readonly string[]) =>
+    abbreviateList(
+      words.map((each) => each.slice(word.length + 1)),
+      9,
+    );
+  const escaped = seen.filter((each) => !expected.includes(each));
+  if (escaped.length > 0)
+    throw unproved(say`calls from ${node.name} got out (${describe(escaped)})`);
+  const lost = expected.filter((each) => !seen.includes(each));
+  if (lost.length > 0)
+    throw unproved(
+      say`allowed calls from ${node.name} did not reach a container beside it (${describe(lost)})`,
+    );
+}
+
+function unproved(why: Message): FiredrillError {
+  return createError(
+    "GUARD_REFUSED",
+    say`the seal could not be proved, so nothing was deployed: ${why}`,
+    say`see "The seal" in docs/reference/deploying.md`,
+  );
+}
+
+/** Looks the hosts up on a node, which knows the names of Docker's containers too. */
+async function resolveHosts(
+  node: KindContainer,
+  hosts: readonly AllowedHost[],
+  signal: AbortSignal,
+): Promise<readonly ResolvedHost[]> {
+  const resolved = await Promise.all(
+    hosts.map(async (each) => {
+      const found = isIPv4(each.host)
+        ? each.host
+        : await call(node, ["print_addresses", each.host], signal);
+      return { ...each, addresses: found.split("\n").filter(isIPv4) };
+    }),
+  );
+  const problems = resolved
+    .filter(({ addresses }) => addresses.length === 0)
+    .map(({ host }) => ({
+      what: say`the allowed host "${host}" has no IPv4 address`,
+      advice: say`check its name, or remove it from the list`,
+    }));
+  if (problems.length > 0) throw setUpError("DEPLOY_INVALID", problems);
+  return resolved;
+}
+
+/** Makes CoreDNS answer at once, and log the names that the filter would block anyway. */
+async function sealDns(
+  kube: KubeClient,
+  hosts: readonly ResolvedHost[],
+  redirects: ReadonlyMap<string, string>,
+  signal: AbortSignal,
+): Promise<void> {
+  type ConfigMap = KubeObject & { readonly data?: { readonly Corefile?: string } };
+  const settings = await retryRead(
+    () => kube.get<ConfigMap>("configmaps", "coredns", DNS, signal),
+    signal,
+  );
+  const domain = /\bkubernetes (\S+)/.exec(settings?.data?.Corefile ?? "")?.[1] ?? "cluster.local";
+  const text = writeCorefile(domain, hosts, redirects);
+  await kube.patch("configmaps", "coredns", { data: { Corefile: text } }, DNS, signal);
+  const template = { metadata: { annotations: { "firedrill.dev/corefile": sha256(text) } } };
+  await kube.patch("deployments", "coredns", { spec: { template } }, DNS, signal);
+}
+
+/** Lists the names and addresses that the seal has blocked, as far as nodes and CoreDNS answer. */
+export async function listBlocked(
+  kube: KubeClient,
+  cluster: string,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const [containers, servers] = await Promise.all([
+    kindContainers(cluster, signal),
+    orUnknown(kube.list<Pod>("pods", { ...DNS, labelSelector: "k8s-app=kube-dns" }, signal)),
+  ]);
+  const readLog = ({ metadata }: Pod) =>
+    orUnknown(
+      kube.raw(
+        `/api/v1/namespaces/${DNS.namespace}/pods/${metadata.name}/log?tailLines=${MAX_LOG_LINES}`,
+        {},
+        signal,
+      ),
+    );
+  const [logs, addresses] = await Promise.all([
+    Promise.all((servers?.items ?? []).map(readLog)),
+    Promise.all(
+      containers
+        .filter(({ role }) => role !== "load-balancer")
+        .map((node) => orUnknown(call(node, ["print_blocked"], signal))),
+    ),
+  ]);
+  const names = readBlockedNames(logs.map((log) => log?.body).join("\n"));
+  return [...new Set([...names, ...addresses.flatMap((lines) => lines?.match(/.+/g) ?? [])])];
+}
+
+async function call(
+  node: KindContainer,
+  argv: readonly string[],
+  signal: AbortSignal,
+): Promise<string> {
+  const args = ["exec", node.id, "sh", "-c", `${FUNCTIONS}"$@"`, "sh", ...argv];
+  const { exitCode, stdout, stderrTail } = await docker(args, { timeoutMs: 120_000 }, signal);
+  if (exitCode !== 0) throw unproved(say`a script on ${node.name} failed: ${stderrTail}`);
+  return stdout.trim();
+}
