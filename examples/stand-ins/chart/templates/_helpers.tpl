@@ -1,5 +1,5 @@
 {{- define "notes.container" -}}
-image: "registry.acme.test/notes:{{ .Chart.AppVersion }}"
+image: "registry.acme.test/notes:{{ .Values.tag }}"
 imagePullPolicy: Always
 env:
   - name: DATABASE_URL

@@ -49,7 +49,8 @@ export function editInHelm(expression: string, edits: readonly Edit[]): string {
   const calls = edits.reduce(
     (inner, { pattern, text }) =>
       `(regexReplaceAll ${JSON.stringify(pattern)} ${inner} ${JSON.stringify(`\${1}${text}\${2}`)})`,
-    expression,
+    // helm removes this text of a missing value only at the very end.
+    `(replace "<no value>" "" ${expression})`,
   );
   return `{{ ${calls} }}`;
 }

@@ -51,8 +51,12 @@ export function listDatabaseSettings(
     }
     const name = normalizeName(variable.name);
     const [part] = PARTS.find(([, pattern]) => pattern.test(name)) ?? [];
+    // In a Compose file, CACHE_HOST may name the service that runs Redis.
+    const service = repository.compose.find((each) => each.name === hints.get(variable.name));
     const engine =
-      findEngine(name) ?? (ANY_SQL.test(name) && !OTHER_ENGINES.test(name) ? sql : undefined);
+      findEngine(name) ??
+      (part === "host" ? findEngine(service?.image ?? "") : undefined) ??
+      (ANY_SQL.test(name) && !OTHER_ENGINES.test(name) ? sql : undefined);
     return engine === undefined || part === undefined ? [] : { ...variable, engine, part };
   });
 }

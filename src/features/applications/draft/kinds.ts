@@ -12,7 +12,7 @@ import type { DraftedObject, DraftPart } from "./part.ts";
 
 /** These kinds start none of the application's pods, whatever their fields are called. */
 const WITHOUT_PODS =
-  /(?:Monitor|Rule|Route|Secret|SecretStore|Policy|Certificate|Issuer|Dashboard|Config|Middleware|Binding|Authentication|Autoscaler)$|^(?:ScaledObject|SecretProviderClass|VirtualService|ServiceEntry|Gateway|ImageStream|Kafka(?:Topic|User))$/;
+  /(?:Monitor|Rule|Route|Secret|SecretStore|Policy|Certificate|Issuer|Dashboard|Config|Middleware|Binding|Authentication|Autoscaler)$|^(?:ScaledObject|SecretProviderClass|VirtualService|ServiceEntry|Gateway|ImageStream|Kafka(?:Topic|User)|KeyValue|ObjectStore|Stream|Consumer)$/;
 const WITH_PODS =
   /Cluster$|Release$|^(?:Rollout|Application|ApplicationSet|Kustomization|DeploymentConfig|Service|Canary|Workflow|Function)$/;
 const POD_FIELD =

@@ -8,7 +8,7 @@ import type { Entry, PodEntry } from "../deploy/missing/manifests.ts";
 import { type Gap, listGaps } from "../deploy/missing/objects.ts";
 import { findWriters } from "../deploy/missing/writers.ts";
 import { type DraftPart, guessed } from "./part.ts";
-import { guessValue } from "./test-values.ts";
+import { guessValue, TEST_PASSWORD } from "./test-values.ts";
 import { listSyncedKeys, type Variable } from "./variables.ts";
 
 const OTHER_KINDS: Readonly<Record<string, object>> = {
@@ -18,8 +18,6 @@ const OTHER_KINDS: Readonly<Record<string, object>> = {
     spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } },
   },
 };
-/** An example's value is taken only if it can't be a login or a real host. */
-const PLAIN_VALUE = /^(?:[\w-]{1,20}|\/[\w/.-]*)$/;
 
 /** Lists the references that need a stand-in. An object that a hook may create gets none. */
 export function listOpenGaps(entries: readonly Entry[], pods: readonly PodEntry[]): readonly Gap[] {
@@ -43,11 +41,9 @@ export function draftObjects(
 ): DraftPart {
   const chooseValue = (names: readonly string[]): string => {
     const [first = ""] = names;
-    const hint = isSecretName(first) ? "" : (hints.get(first) ?? "");
-    return (
-      names.map((name) => wired.get(name)).find((value) => value !== undefined) ??
-      (PLAIN_VALUE.test(hint) ? hint : guessValue(first))
-    );
+    const own = names.map((name) => wired.get(name)).find((value) => value !== undefined);
+    const hint = hints.get(first) ?? "";
+    return own ?? (isHarmless(first, hint) ? hint : guessValue(first));
   };
   const drafted = [...groupBy(gaps, ({ kind, id }) => `${kind} ${id}`)].flatMap(([id, same]) => {
     const [first] = same;
@@ -89,4 +85,12 @@ export function draftObjects(
         : []),
     ],
   };
+}
+
+/** Whether a developer's value is a real one, and can be neither a login nor a host. */
+function isHarmless(name: string, value: string): boolean {
+  if (isSecretName(name) || value === TEST_PASSWORD || /your|change|_here$/i.test(value))
+    return false;
+  const namesCode = /(?:ENGINE|MODULE|DRIVER|DIALECT|BACKEND)$/.test(name);
+  return (namesCode ? /^[\w.]+$/ : /^(?:[\w-]{1,20}|\/[\w/.-]*)$/).test(value);
 }

@@ -11,7 +11,12 @@ import { type ComposeService, readCompose } from "./compose.ts";
 const MAX_BYTES = 1024 * 1024;
 const IGNORED = ["**/node_modules/**", "**/vendor/**", "**/.git/**", "**/.devcontainer/**"];
 const COMPOSE = ["{docker-,}compose{,.dev,.local,.test,.ci,-dev,-local,-test}.{yaml,yml}"];
-const EXAMPLES = ["{.env,env}{.,-,_}{example,sample,template,dist}", "{example,sample}.env"];
+const EXAMPLES = [
+  "{.env,env}{.,-,_}{example,sample,template,dist}",
+  "{example,sample}.env",
+  "*.env.{example,sample,template}",
+];
+const SECRET_EXAMPLES = ["*secret*{example,sample,template}*"];
 const DEPENDENCIES = [
   "package.json",
   "go.mod",
@@ -28,7 +33,7 @@ export interface Repository {
   readonly dockerfiles: readonly string[];
   /** The services of its first Compose file. */
   readonly compose: readonly ComposeService[];
-  /** The variables of files such as .env.example. */
+  /** The variables of files such as .env.example and secret.template.yaml. */
   readonly examples: ReadonlyMap<string, string>;
   /** The text of the files that list its libraries. */
   readonly dependencies: string;
@@ -55,16 +60,20 @@ export async function readRepository(cwd: string): Promise<Repository> {
     const decoded = statSync(path).size > MAX_BYTES ? null : decodeText(readFileSync(path));
     return decoded !== null && "text" in decoded ? decoded.text : "";
   };
-  const [dockerfiles, [compose], examples, dependencies] = await Promise.all([
+  const [dockerfiles, [compose], examples, secretExamples, dependencies] = await Promise.all([
     find(["Dockerfile", "Dockerfile.*", "*.Dockerfile", "Containerfile"], 3),
     find(COMPOSE, 1),
-    find(EXAMPLES, 1),
+    find(EXAMPLES, 2),
+    find(SECRET_EXAMPLES, 5),
     find(DEPENDENCIES, 1),
   ]);
   return {
     dockerfiles: dockerfiles.filter((file) => !file.endsWith("ignore")),
     compose: compose === undefined ? [] : readCompose(read(compose), compose),
-    examples: new Map(examples.toReversed().map(read).flatMap(readAssignments)),
+    examples: new Map([
+      ...examples.toReversed().map(read).flatMap(readAssignments),
+      ...secretExamples.map(read).flatMap(readKeys),
+    ]),
     dependencies: dependencies.map(read).join("\n"),
   };
 }
@@ -73,4 +82,9 @@ function readAssignments(text: string): readonly (readonly [string, string])[] {
   return [
     ...text.matchAll(/^(?:export )?([A-Za-z_]\w*)=[ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s#]*))/gm),
   ].map(([, name = "", ...values]) => [name, values.find((value) => value !== undefined) ?? ""]);
+}
+
+/** Reads the variables of an example's manifest. It may be a template, and so not valid YAML. */
+function readKeys(text: string): readonly (readonly [string, string])[] {
+  return readAssignments(text.replaceAll(/^ +([A-Z][A-Z\d_]*): */gm, "$1="));
 }

@@ -13,7 +13,7 @@ const GUESSES: readonly (readonly [RegExp, string])[] = [
   [/(?:URL|URI|ENDPOINT|ISSUER|ORIGINS?|WEBHOOK)$/, "http://stand-in.invalid"],
   [/(?:HOST|HOSTNAME|DOMAIN|SERVER)S?$/, "stand-in.invalid"],
   [/(?:MAIL|SENDER)$/, "test@stand-in.invalid"],
-  [/^(?:ENABLE|USE|IS)_|(?:ENABLED|DEBUG|_SSL|_TLS)$/, "false"],
+  [/^(?:ENABLE|DISABLE|USE|IS)_|(?:ENABLED|DEBUG|_SSL|_TLS)$/, "false"],
   [/(?:TIMEOUT|SECONDS|SIZE|COUNT|LIMIT|TTL|INTERVAL)$/, "30"],
   [/LOG_?LEVEL$/, "info"],
   [/REGION$/, "us-east-1"],

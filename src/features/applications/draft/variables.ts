@@ -2,6 +2,7 @@
 // them. It never reads the value of a Secret.
 
 import { isSecretName } from "../../../core/secret-names.ts";
+import { compareText } from "../../../util/compare.ts";
 import {
   type Entry,
   entriesAt,
@@ -79,10 +80,12 @@ export function listVariables(
           keys.map((key) => follow(`${prefix}${key}`, object, key)),
         ),
       ];
-      // An object that is imported whole hides its keys.
-      const opaque = imports.find(
-        ({ object, keys, prefix }) => missing.has(object) && keys.length === 0 && prefix === "",
-      );
+      // An object that is imported whole hides its keys. A Secret sorts before a ConfigMap here.
+      const opaque = imports
+        .filter(
+          ({ object, keys, prefix }) => missing.has(object) && keys.length === 0 && prefix === "",
+        )
+        .toSorted((a, b) => compareText(b.object, a.object))[0];
       if (opaque === undefined) return known;
       const hinted = listHintedNames(repository).filter(
         (name) => !known.some((each) => each.name === name),
