@@ -24,6 +24,7 @@ export const NAVIGATION: Navigation = {
     "Drill a pull request": {
       "From a chart to a verdict": "docs/guides/pull-requests.md",
       "The application suite": "docs/guides/application.md",
+      "Drill it on your own cluster": "docs/guides/own-cluster.md",
       "Upgrades and lost writes": "docs/guides/upgrades.md",
     },
     "Check the evidence": {

@@ -255,6 +255,8 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   readonly deletesObjects?: true;
   /** It makes a change of the team's, which no retry or schedule may repeat. */
   readonly runsOnce?: true;
+  /** It finds its victims by lists of all namespaces, so a playbook's `namespaces` confine it. */
+  readonly staysInNamespaces?: (params: z.output<P>) => boolean;
   readonly params: P;
   /** The evidence that the fault took effect, for the docs. */
   readonly effect: string;
@@ -352,6 +354,7 @@ export interface BoundDrill {
   readonly goal: FaultGoal | undefined;
   readonly alsoNeeds: readonly Capability[];
   readonly permissions: readonly Permission[];
+  readonly staysInNamespaces: boolean;
   readonly backupSubject: string | null;
   readonly siteEffect: SiteEffect | undefined;
   readonly prepare: (context: ReadContext) => Promise<Json>;
@@ -407,6 +410,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
         goal: typeof spec.goal === "function" ? spec.goal(params) : spec.goal,
         alsoNeeds: spec.alsoNeeds?.(params) ?? [],
         permissions: spec.permissions?.(params) ?? [],
+        staysInNamespaces: spec.staysInNamespaces?.(params) ?? false,
         backupSubject: spec.backupSubject?.(params) ?? null,
         siteEffect: spec.siteEffect?.(params),
         prepare: (context) => spec.prepare(context, params),

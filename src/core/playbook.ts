@@ -219,6 +219,8 @@ export interface Playbook {
   };
   /** Environments that it may be run in. */
   readonly environments: readonly Environment[];
+  /** Set if the run stays in these namespaces. Empty until the team names them. */
+  readonly namespaces?: readonly string[];
   /** On shared clusters, probe less often than the playbook specifies. */
   readonly gentle: boolean;
   readonly target: TargetSpec | null;

@@ -68,6 +68,7 @@ export const STABILITY: readonly Area[] = [
     ],
     experimental: [
       { what: "the status of operators other than Argo Rollouts", ranOn: "one trial with Dask's operator, and statuses modelled on the sources of Strimzi, Flagger and others", parts: ["release-change"] },
+      { what: "measuring the sync of a GitOps controller", ranOn: "a `kubectl` command that changed the workload after the deploy command had ended", playbooks: ["own-cluster/deploy"] },
       { what: "service meshes", short: "service meshes", ranOn: "nothing", parts: ["service"] },
       { what: "disk faults on cgroup v2", ranOn: "QEMU, with the node's scripts only", parts: ["disk-slow", "disk-stall", "disk-full"] },
       { what: "an outage of a cloud's metadata service", ranOn: "a test server at another address", playbooks: ["dependencies/metadata-outage"] },

@@ -312,6 +312,7 @@ type PlainParts = Pick<
   | "controls"
   | "requires"
   | "environments"
+  | "namespaces"
   | "gentle"
   | "target"
   | "guards"
@@ -323,6 +324,7 @@ type PlainParts = Pick<
 
 function plainParts({ metadata, spec }: PlaybookShape, stops: Stops): PlainParts {
   const { guards, target } = spec;
+  const namespaces = spec.namespaces?.split(/, ?/).filter((name) => name !== "");
   return {
     name: metadata.name,
     title: metadata.title,
@@ -337,6 +339,7 @@ function plainParts({ metadata, spec }: PlaybookShape, stops: Stops): PlainParts
       nodes: countRule(spec.requires.kubernetes.nodes),
     },
     environments: spec.environments,
+    ...(namespaces && { namespaces: [...new Set(namespaces)] }),
     gentle: spec.gentle,
     target: target === undefined ? null : toTargetSpec(target),
     guards: {
@@ -347,7 +350,7 @@ function plainParts({ metadata, spec }: PlaybookShape, stops: Stops): PlainParts
       maxDurationMs: guards.maxDuration,
       ...stops,
     },
-    canaries: toCanarySpec(spec.canaries),
+    canaries: toCanarySpec({ namespace: namespaces?.[0], ...spec.canaries }),
     ...(spec.clientPaths?.enabled === true && { clientPaths: { image: spec.clientPaths.image } }),
     alerting: toAlerting(spec.alerting),
     baselineMs: spec.baseline,

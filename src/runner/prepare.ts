@@ -1,4 +1,5 @@
 // All that happens before a run touches the cluster: its plan, guards and approval.
+
 import { createError } from "../core/errors.ts";
 import { snapshotSources } from "../core/fields.ts";
 import { withoutRestoreAdvice } from "../core/limits.ts";
@@ -40,6 +41,7 @@ import {
 } from "./guards/guards.ts";
 import { checkPlanLinks } from "./guards/link-guard.ts";
 import { checkMeasurable } from "./guards/measurable.ts";
+import { checkNamespaces } from "./guards/namespace-guards.ts";
 import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
 import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
@@ -117,6 +119,7 @@ export async function prepareRun(
   journal.append({ type: "target.facts", data: relevantFacts(reportedFacts, playbook, registry) });
   guard([
     ...(await checkSiteCapabilities(playbook, registry, target)),
+    ...checkNamespaces(playbook, registry),
     ...checkAttended(playbook, registry, options.shell?.isUnattended),
   ]);
   guard(await checkSitePermissions(playbook, registry, target, signal));

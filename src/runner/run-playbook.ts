@@ -26,6 +26,7 @@ import { cleanUp } from "./finish.ts";
 import type { Measuring } from "./measuring/measuring.ts";
 import { followRelays } from "./measuring/relay-trouble.ts";
 import { runMethod } from "./method.ts";
+import { confineTarget } from "./plan/confine-target.ts";
 import { gentlePace, throttleReads } from "./plan/pace.ts";
 import { supplyDefaults } from "./plan/supply.ts";
 import { prepareRun, spendApproval } from "./prepare.ts";
@@ -87,7 +88,7 @@ export async function runPlaybook(
 ): Promise<RunResult> {
   const runId = newRunId(request.playbook.name);
   const options = surroundCommands(
-    { ...request, target: throttleReads(request.target) },
+    { ...request, target: throttleReads(confineTarget(request.target, request.playbook)) },
     resolveSurroundings(request, runId),
   );
   const ledger = {

@@ -29,6 +29,8 @@ const VALUES: Readonly<Record<string, Values>> = {
   "data/gitops-rebuild": { namespace: "demo" },
   "data/velero-restore": { backup: "velero://monday" },
   "maintenance/upgrade-rehearsal": { version: "v1.35.0" },
+  "own-cluster": { namespaces: "demo" },
+  "own-cluster/deploy": { namespaces: "demo", command: "deploy-web" },
   "managed/zone-partition": { zone: "a" },
 };
 

@@ -256,6 +256,7 @@ export const NOT_HERE: Readonly<Record<string, string>> = {
   "etcd-member-damage": "is tested with the runbook that repairs it",
   manual: "needs a person",
   "node-lost-with-volumes": "needs volumes that another node can attach; has a test of its own",
+  "pod-eviction": "needs a Service: test/kind/own-cluster.test.ts",
   "primary-lost": "needs a database; has a test of its own",
   "release-change": "needs two releases on kind: test/kind",
   "rolling-restart": "needs a Service: test/kind/application.test.ts",

@@ -1,8 +1,10 @@
 // The command `firedrill rbac`: print the minimum RBAC roles for playbooks or a check.
+
 import type { Io } from "../../app/io.ts";
 import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { createError } from "../../core/errors.ts";
+import { confinePermissions } from "../../core/kube/confine.ts";
 import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../../core/kube/node-pods.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -164,6 +166,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       by(who, [...(await loadPermissions()), ...(await own("look"))]),
     ),
   );
+  const ofEveryRun = by(EVERY_RUN, await own("run"));
   const asked = [
     ...onCluster.flatMap((playbook) => requiredPermissions(playbook, registry, etcd)),
     ...onCluster.flatMap((playbook) => by("node leases", leasePermissions(playbook, registry))),
@@ -171,7 +174,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     ...playbooks
       .filter((playbook) => !onCluster.includes(playbook))
       .flatMap((playbook) => drillPermissions(playbook, registry)),
-    ...(onCluster.length === 0 ? [] : by(EVERY_RUN, await own("run"))),
+    ...onCluster.flatMap(({ namespaces }) => confinePermissions(ofEveryRun, namespaces)),
     ...(byPod ? by("nodes by pod", podPermissions(namespace)) : []),
     ...(undoNamespace === undefined ? [] : by("autoUndo", undoPodPermissions(undoNamespace))),
     ...reads.flat(),

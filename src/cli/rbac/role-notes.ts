@@ -37,6 +37,12 @@ export function roleNotes(
         return say`the role for ${displayName(playbook)} is in the playbook's default namespace "${value}". To use another namespace, pass this flag to both "firedrill rbac" and "firedrill run": ${flag}`;
       }),
   );
+  const unnamed = playbooks
+    .filter(({ namespaces }) => namespaces?.length === 0)
+    .map(
+      (playbook) =>
+        say`these roles can't run ${displayName(playbook)} until you name its namespaces, for example with --set namespaces=shop`,
+    );
   const replaces = say`applying these manifests replaces any existing roles named "${name}". To keep the permissions for other playbooks, list all of the service account's playbooks in one command, or choose another --name`;
-  return [...moved, ...guessed, replaces];
+  return [...moved, ...guessed, ...unnamed, replaces];
 }

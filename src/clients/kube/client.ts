@@ -1,5 +1,7 @@
 // Client for a cluster's API servers. It uses its own transport and never retries.
+
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
+import { confineKube } from "../../core/kube/confine.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { monoMs } from "../../util/clock.ts";
@@ -19,6 +21,10 @@ const EVICT_DEADLINE_MS = 15_000;
 
 /** Opens a client with its own sockets. Nothing is loaded or dialled before the first call. */
 export function openKube(connection: KubeConnection): KubeClient & Disposable {
+  return confineKube(openClient(connection), connection.namespaces);
+}
+
+function openClient(connection: KubeConnection): KubeClient & Disposable {
   const transport = openTransport(connection);
   const watches = new Set<Disposable>();
   return {

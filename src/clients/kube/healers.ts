@@ -38,6 +38,7 @@ export const HEALER_PERMISSIONS: readonly Permission[] = [
       verbs: ["list"],
       on: `${resource}.${group}`,
       purpose: say`find controllers that could interfere with a drill`,
+      forNodeFaults: true,
     }),
   ),
 ];

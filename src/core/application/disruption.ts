@@ -7,6 +7,8 @@ export interface Disruption {
   readonly nodes?: readonly string[];
   /** All pods of a store die at once. That concerns its clients too, and no replica can help. */
   readonly isWholeStore?: true;
+  /** The team's change chose the workloads, so it need not reach all that are selected. */
+  readonly isTeamChange?: true;
   /** Workloads or pods that the operation could not replace, through their own fault. */
   readonly stuck?: readonly string[];
   /** Workloads whose new pod no node took, which a larger cluster might have. */

@@ -21,6 +21,8 @@ export interface Selection {
   readonly includes: (workload: string) => boolean;
   /** Whether an entry with a minus names it. */
   readonly leavesOut: (workload: string) => boolean;
+  /** Whether an entry names this very workload, unlike "all" and "shop/*". */
+  readonly names: (workload: string) => boolean;
   /** The wanted entries that match none of these workloads. */
   readonly listUnmatched: (workloads: readonly string[]) => readonly string[];
 }
@@ -34,6 +36,10 @@ export function parseSelection(text: string): Selection {
     unwanted.some((entry) => matchesEntry(entry, workload));
   return {
     leavesOut,
+    names: (workload) =>
+      named.some(
+        (entry) => entry !== "all" && !entry.endsWith("*") && matchesEntry(entry, workload),
+      ),
     includes: (workload) =>
       wanted.some((entry) => matchesEntry(entry, workload)) && !leavesOut(workload),
     listUnmatched: (workloads) =>

@@ -80,6 +80,8 @@ export interface KubeConnection {
   readonly front: string;
   /** The run's canary settings, passed on to its clients. */
   readonly canaries?: Canaries;
+  /** The playbook's `namespaces`, passed on to its clients. */
+  readonly namespaces?: readonly string[];
   /**
    * Opens a connection for each request, and hangs up on a proxy that stays silent for `timeoutMs`.
    */
@@ -140,6 +142,8 @@ export interface KubeClient {
   readonly servers: readonly string[];
   /** Settings for canaries created through this client; see `canarySettings`. */
   readonly canaries?: Canaries;
+  /** Set if a list or watch of all namespaces covers only these; see `confineKube`. */
+  readonly namespaces?: readonly string[];
   /**
    * With `cached`, reads the server's watch cache as is (resourceVersion=0). Otherwise the list is
    * quorum-consistent, but API servers from 1.31 serve that from a caught-up cache too

@@ -43,6 +43,8 @@ export interface Permission {
   readonly purpose: Message;
   /** Firedrill works without it, so it need not be granted. */
   readonly optional?: true;
+  /** Only a fault of a node needs it, and a playbook with `namespaces` has none. */
+  readonly forNodeFaults?: true;
 }
 
 /** One verb on one resource, as the API server passes it to its authorizers. */

@@ -1,8 +1,10 @@
 // Pods, and the workloads that own them.
+
 import { z } from "zod";
 import { counted, oneOrMany, say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { readReleaseChanged } from "../application/release.ts";
+import { READ_APPLICATION } from "../application/workloads.ts";
 import { objectName, type Workload } from "../kube/objects.ts";
 import { WORKLOAD_KINDS } from "../kube/workload-status.ts";
 import { operation, tag } from "./define.ts";
@@ -28,6 +30,28 @@ export function listUnfinished(evidence: Json): readonly UnfinishedRollout[] {
  */
 export function isStuck({ reason }: UnfinishedRollout): boolean {
   return reason === "unready" || reason === "crashing";
+}
+
+/** The workloads whose pod template had changed when `kube.awaitRollouts` returned. */
+export type RolloutsEvidence = RestartEvidence & { readonly changed: readonly string[] };
+
+export function listChanged(evidence: Json): readonly string[] {
+  return (evidence as Partial<RolloutsEvidence> | null)?.changed ?? [];
+}
+
+/** What `kube.evictInTurn` did to one workload. It is absent if its turn never came. */
+export type EvictionTurn = {
+  readonly workload: string;
+  readonly evicted: readonly string[];
+  /** `refused`: a budget or webhook said no. `unready`: it lacks a replica. `slow`: time ran out. */
+  readonly status: "done" | "refused" | "unready" | "slow";
+  /** The cluster's words. */
+  readonly message: string;
+};
+export type EvictionEvidence = { readonly turns: readonly EvictionTurn[] };
+
+export function listTurns(evidence: Json): readonly EvictionTurn[] {
+  return (evidence as Partial<EvictionEvidence> | null)?.turns ?? [];
 }
 
 export function restartedName(workload: {
@@ -107,6 +131,65 @@ export const workloadOperations = [
           .map(({ workload }) => workload),
       };
     },
+  }),
+  /** Evicts one pod at a time, and only while its workload has all of its replicas. */
+  operation("kube.evictInTurn", {
+    role: "fault",
+    data: {
+      workloads: z
+        .array(
+          z.strictObject({
+            namespace: z.string().min(1),
+            /** Its name in results, such as "shop/web". */
+            workload: z.string().min(1),
+            pods: z
+              .array(z.strictObject({ name: z.string().min(1), uid: z.string().min(1) }))
+              .min(1),
+          }),
+        )
+        .min(1),
+      podTimeoutMs: z.number().positive(),
+      timeoutMs: z.number().positive(),
+    },
+    permissions: () => [
+      ...READ_APPLICATION,
+      { verbs: ["create"], on: "pods/eviction", purpose: say`evict pods` },
+    ],
+    part: "pods",
+    fault: () => say`the evictions began`,
+    disrupts: (_op, evidence) => {
+      const turns = listTurns(evidence);
+      const stuck = turns.filter(({ status }) => status === "refused").map((each) => each.workload);
+      const hit = turns.filter(({ evicted }) => evicted.length > 0).map((each) => each.workload);
+      return { type: "eviction", workloads: [...new Set([...hit, ...stuck])], stuck };
+    },
+  }),
+  /** Waits until a team's change has altered a pod template, and the new pods are steady. */
+  operation("kube.awaitRollouts", {
+    role: "wait",
+    stays: true,
+    data: {
+      /** A selection, such as "all,-db". */
+      workloads: z.string().min(1),
+      /** Absent for all. */
+      namespaces: z.array(z.string().min(1)).optional(),
+      /** The digest of each pod template before the change, and the UIDs of its pods. */
+      before: z.array(
+        z.strictObject({ id: z.string(), digest: z.string(), uids: z.array(z.string()) }),
+      ),
+      changeWithinMs: z.number().positive(),
+      timeoutMs: z.number().positive(),
+    },
+    liveFields: ["before"],
+    permissions: () => READ_APPLICATION,
+    disrupts: (_op, evidence) => ({
+      type: "restart",
+      isTeamChange: true,
+      workloads: listChanged(evidence),
+      stuck: listUnfinished(evidence)
+        .filter(isStuck)
+        .map(({ workload }) => workload),
+    }),
   }),
   /**
    * Installs the other release, and waits for its rollouts. Only the process that deployed the old

@@ -36,6 +36,8 @@ export interface ClockOffset {
 }
 
 export interface Circumstances {
+  /** Only some namespaces were read, and no search for healers was made. */
+  readonly isConfined?: true;
   readonly clocks: readonly ClockOffset[];
   /** Rollouts and upgrades in progress, one phrase each. */
   readonly underWay: readonly Text[];
@@ -79,5 +81,8 @@ export interface Precautions {
   /** Throws LOCKED, naming the run that holds the cluster. */
   readonly claim: (claimant: Claimant, signal: AbortSignal) => Promise<Claim>;
   /** Read-only. */
-  readonly findings: (signal: AbortSignal) => Promise<Circumstances>;
+  readonly findings: (
+    signal: AbortSignal,
+    namespaces?: readonly string[],
+  ) => Promise<Circumstances>;
 }

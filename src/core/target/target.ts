@@ -454,6 +454,8 @@ export interface Target extends AsyncDisposable {
   readonly residue: (
     ignoreTags: readonly string[],
     signal: AbortSignal,
+    /** Limits the search for objects that have a namespace. */
+    namespaces?: readonly string[],
   ) => Promise<readonly Residue[]>;
   /**
    * Reads etcd's settings again, which later operations then follow, and lists what is fragile.

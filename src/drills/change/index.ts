@@ -1,10 +1,12 @@
 // The drill `change`, which runs a team's command once, as a change that stays, and measures its
 // effect.
+
 import { z } from "zod";
+import { SELECTION_HELP, selectionField } from "../../core/application/selection.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
-import type { Op } from "../../core/operations/index.ts";
+import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { inheritField, inheritKubeconfig } from "../../core/target/surroundings.ts";
 import { abbreviateList } from "../../text/lists.ts";
@@ -14,7 +16,9 @@ import { redact, redactOutput } from "../../util/redact.ts";
 import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { unproved } from "../shared/unproved.ts";
 import { listRemaining, listRemovals, requireRemovable } from "./removals.ts";
+import { proveRollouts, readWatched, type Watched } from "./rollouts.ts";
 
+type State = { readonly watched?: Watched };
 type Remaining = { readonly remaining: readonly string[] };
 
 const program = () =>
@@ -74,17 +78,34 @@ export const change = defineDrill({
       .describe(
         "The etcd members and nodes that the change means to remove. They must be gone afterwards, and don't count as lost redundancy.",
       ),
+    workloads: selectionField()
+      .optional()
+      .describe(
+        `Measures the change as an upgrade: waits until one of these workloads has a new pod template, and until the new pods are steady. If none changes, the step is inconclusive. ${SELECTION_HELP}`,
+      ),
+    changeWithin: duration()
+      .prefault("1m")
+      .describe("With workloads: how long after the command a pod template may take to change."),
+    rolloutWithin: duration()
+      .prefault("10m")
+      .describe("With workloads: how long the rollouts may then take."),
     inheritKubeconfig,
   }),
+  alsoNeeds: ({ workloads }) => (workloads === undefined ? [] : ["kube"]),
+  // The team's command goes wherever its credentials let it.
+  staysInNamespaces: () => true,
+  permissions: ({ workloads }) =>
+    workloads === undefined ? [] : opPermissions({ op: "kube.awaitRollouts" }),
   effect:
-    "The command exits with 0, and so does the check, if there is one. Everything in `removes` is gone.",
+    "The command exits with 0, and so does the check, if there is one. Everything in `removes` is gone. With `workloads`, a pod template has changed, and its old pods are gone.",
   undoes: "Nothing: the change stays. Your rollback runs only if a guard stops the run.",
   proveAfter: "break",
   proves: "event",
-  prepare: async (context, { command, removes }) => {
+  prepare: async (context, { command, removes, workloads }): Promise<State> => {
     const { settable = [] } = context;
     await requireRemovable(context, listRemovals(removes));
-    if (toArgv(command).length > 0) return {};
+    if (toArgv(command).length > 0)
+      return workloads === undefined ? {} : { watched: await readWatched(context, workloads) };
     throw createError(
       "NOTHING_PICKED",
       say`the change has no command`,
@@ -93,7 +114,7 @@ export const change = defineDrill({
         : say`set "command" in the step's "with"`,
     );
   },
-  plan: (_state, params) => {
+  plan: ({ watched }, params) => {
     const { timeout, checkWithin, rollbackTimeout = timeout } = params;
     const [check, rollback] = [toArgv(params.check), toArgv(params.rollback)];
     const inherit = inheritField(params.inheritKubeconfig);
@@ -108,6 +129,13 @@ export const change = defineDrill({
         ...inherit,
       },
     ];
+    if (watched !== undefined)
+      breaks.push({
+        op: "kube.awaitRollouts",
+        ...watched,
+        changeWithinMs: params.changeWithin,
+        timeoutMs: params.changeWithin + params.rolloutWithin,
+      });
     if (check.length > 0)
       breaks.push({ op: "change.check", argv: check, timeoutMs: checkWithin, ...inherit });
     return {
@@ -124,7 +152,9 @@ export const change = defineDrill({
     const removes = listRemovals(params.removes);
     return removes.length === 0 ? null : { remaining: await listRemaining(context, removes) };
   },
-  prove: (_before, after, _state, evidence) => {
+  prove: (_before, after, { watched }, all) => {
+    // The wait for the rollouts is the second operation.
+    const evidence = watched === undefined ? all : all.toSpliced(1, 1);
     if (evidence.length === 0 || evidence.some((each) => ownField(each, "exitCode") !== 0))
       return unproved(say`the command has not succeeded`);
     const remaining = after === null ? [] : asFingerprint<Remaining>(after).remaining;
@@ -133,6 +163,7 @@ export const change = defineDrill({
         ...unproved(say`the change has not removed ${abbreviateList(remaining, 10)}`),
         failed: true,
       };
+    if (watched !== undefined) return proveRollouts(all[1] ?? null);
     const because =
       evidence.length > 1
         ? say`the command exited with 0, and the check passed`

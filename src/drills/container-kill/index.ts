@@ -1,5 +1,7 @@
 // The drill `container-kill`, which kills a container's main process, as the OOM killer does.
+
 import { z } from "zod";
+import { spareFragileField } from "../../core/application/fragile.ts";
 import { SELECTION_HELP, selectionField } from "../../core/application/selection.ts";
 import { READ_APPLICATION } from "../../core/application/workloads.ts";
 import { defineDrill, type Proof, type ReadContext } from "../../core/drill.ts";
@@ -81,6 +83,7 @@ export const containerKill = defineDrill({
         .describe(
           "With workloads: also those without a Service, if the kubelet would restart their container promptly. Off by default.",
         ),
+      spareFragile: spareFragileField,
       wholeStores: z
         .boolean()
         .optional()
@@ -119,6 +122,7 @@ export const containerKill = defineDrill({
       purpose: say`read a pod's restart count`,
     },
   ],
+  staysInNamespaces: ({ workloads }) => workloads !== undefined,
   proveAfter: "break",
   proves: "event",
   effectWithinMs: RESTARTED_WITHIN_MS,

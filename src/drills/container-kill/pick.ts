@@ -1,4 +1,5 @@
 // Picks the containers to kill: one by its pod, or one of each workload of an application.
+import { spareFragile } from "../../core/application/fragile.ts";
 import {
   type AppWorkload,
   findServingContainer,
@@ -22,6 +23,7 @@ export interface Wanted {
   readonly pod?: string | undefined;
   readonly selector?: string | undefined;
   readonly workloads?: string | undefined;
+  readonly spareFragile?: boolean | undefined;
   readonly includeWorkers?: boolean | undefined;
   readonly container?: string | undefined;
 }
@@ -87,7 +89,8 @@ async function pickPlaces(context: ReadContext, wanted: Wanted): Promise<readonl
     return [{ node, namespace, pod: name, container }];
   }
   const found = await readApplication(requireKube(context), workloads, context.signal, wanted);
-  return found.flatMap((workload) =>
+  const picked = wanted.spareFragile === true ? spareFragile(found, workloads).sturdy : found;
+  return picked.flatMap((workload) =>
     pickRestedPod(workload, context).map(({ metadata, spec }) => ({
       node: spec?.nodeName ?? "",
       namespace: metadata.namespace ?? "",

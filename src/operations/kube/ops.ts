@@ -19,12 +19,14 @@ import {
   type OpTable,
   sameEntry,
 } from "../op-table.ts";
+import { awaitRollouts } from "./await-rollouts.ts";
 import type { KubeCalls, KubeOp } from "./calls.ts";
 import { deleteCanaries } from "./canaries.ts";
 import type { KubeOpContext } from "./context.ts";
 import { cordon } from "./cordon.ts";
 import { deletePods } from "./delete.ts";
 import { drainNode } from "./drain/drain.ts";
+import { evictInTurn } from "./evict-in-turn.ts";
 import { FLOOD_RESOURCES, flood, stopFlood } from "./flood/ops.ts";
 import type { Floods } from "./flood/process.ts";
 import { deleteNamespace } from "./namespace.ts";
@@ -92,6 +94,20 @@ const CALLS: ApiCalls<Exclude<KubeOp["op"], (typeof FEATURE_OPS)[number]>, KubeO
       );
       return `PATCH ${names.join(", ")}: annotation restartedAt on the pod template; wait until the old pods are gone or ${formatDuration(op.timeoutMs)} are over`;
     },
+  },
+  "kube.evictInTurn": {
+    perform: (op, { kube }, signal) => evictInTurn(op, kube, signal),
+    describe: (op) => {
+      const pods = op.workloads.flatMap((each) =>
+        each.pods.map(({ name }) => `${each.namespace}/${name}`),
+      );
+      return `POST pods/eviction for one pod at a time: ${pods.join(", ")}; stop if one is not replaced within ${formatDuration(op.podTimeoutMs)}`;
+    },
+  },
+  "kube.awaitRollouts": {
+    perform: (op, { kube }, signal) => awaitRollouts(op, kube, signal),
+    describe: (op) =>
+      `GET workloads (${op.workloads}) until a pod template has changed, for ${formatDuration(op.changeWithinMs)} at most, and then until the new pods are steady`,
   },
   "kube.scale": {
     perform: (op, { kube }, signal) => scale(op, kube, signal),

@@ -180,6 +180,17 @@ const spec = z.strictObject({
     description:
       "The environments that the playbook may run in. Any other target is refused before anything is changed.",
   }),
+  namespaces: z
+    .string()
+    .regex(/^(?:$|[a-z0-9][a-z0-9-]*(?:, ?[a-z0-9][a-z0-9-]*)*$)/, {
+      error: 'write the names of namespaces, such as "shop" or "shop,payments"',
+    })
+    .optional()
+    .meta({
+      description:
+        "Keeps the run in these namespaces: its faults, its reads of workloads, its steady state and its permissions. The probing pod runs in the first. Only drills that select `workloads` can be used, and reports quote no logs.",
+      examples: ["shop,payments"],
+    }),
   gentle: z.boolean().default(true).meta({
     description:
       "On clusters that are not disposable, limits each probe to one sample a second, and all probes together to fewer than five writes a second. `false` keeps the intervals as written.",

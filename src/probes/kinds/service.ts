@@ -65,6 +65,10 @@ export const serviceParams = z.strictObject({
     .describe(
       "With workloads: judge the whole application. Workers and unselected workloads get a row too, and requests also enter through routes, on kept connections and in the servers' own protocols.",
     ),
+  spareFragile: z
+    .boolean()
+    .optional()
+    .describe("With others: the step spares fragile workloads, so list them as spared."),
   paths: z
     .string()
     .regex(/^(?:$|[\w./*-]+=\/)/, "write NAME=/PATH, such as web=/cart,api=/items")

@@ -1,4 +1,5 @@
 // Chooses a request for each Service of an application, so that every workload is judged.
+import type { Fragility } from "../../core/application/fragile.ts";
 import { choosePort, clientPorts, findScheme } from "../../core/application/ports.ts";
 import type { Role } from "../../core/application/roles.ts";
 import { matchesEntry } from "../../core/application/selection.ts";
@@ -37,6 +38,7 @@ export interface WatchedWorkload {
   readonly isBystander: boolean;
   /** This and the following are set only for a probe with `others`. */
   readonly role?: Role;
+  readonly sparedFor?: Fragility;
   /** It is a store or may use other workloads, and the team named no page that tests that. */
   readonly needsPage?: boolean;
   /** Routes and further ports. The workload is judged without those that fail beforehand. */

@@ -2,6 +2,7 @@
 // pass before anything is touched.
 
 import { DELIVER_CONFIGMAPS } from "../../core/kube/canary/permissions.ts";
+import { confinePermissions } from "../../core/kube/confine.ts";
 import {
   accessText,
   CANARY_NAMESPACE,
@@ -88,8 +89,13 @@ export function requiredPermissions(
     ...measured,
     ...by(EVERY_RUN, [...redundancy, CAUSES, SERVICES, ...(etcd ? CACHES : [])]),
   ];
-  return [...all, ...by(EVERY_RUN, cleanupPermissions(all, canaries.namespace))].map((each) =>
-    resolveNamespace(each, canaries.namespace),
+  const resolved = [...all, ...by(EVERY_RUN, cleanupPermissions(all, canaries.namespace))].map(
+    (each) => resolveNamespace(each, canaries.namespace),
+  );
+  if (playbook.namespaces === undefined) return resolved;
+  // Permissions are optional for the sake of older roles, and no such role is confined.
+  return confinePermissions(resolved, playbook.namespaces).map(
+    ({ optional: _optional, ...each }) => each,
   );
 }
 

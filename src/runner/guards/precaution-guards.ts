@@ -36,7 +36,7 @@ export function checkCircumstances(
     ...checkMembers(view),
     ...checkClocks(found.clocks),
     checkChanges(found),
-    checkRepairs(plan, found),
+    ...(found.isConfined === true ? [] : [checkRepairs(plan, found)]),
     // A machine whose clock can't be read is down, which other guards judge.
     ...(found.notAsked.length === 0
       ? []

@@ -22,6 +22,7 @@ import { checkFreeze } from "../guards/freeze-guards.ts";
 import { checkBlastRadius, checkNeeds } from "../guards/guards.ts";
 import { checkPlanLinks } from "../guards/link-guard.ts";
 import { checkMeasurable } from "../guards/measurable.ts";
+import { checkNamespaces } from "../guards/namespace-guards.ts";
 import { checkTarget } from "../guards/target-guards.ts";
 import { planProgramPods } from "../measuring/program-pods.ts";
 import { previewServiceProbes } from "../measuring/service-probes.ts";
@@ -30,6 +31,7 @@ import { checkEachRequires } from "../prepare.ts";
 import { readCluster } from "../recheck.ts";
 import type { RunOptions } from "../run-options.ts";
 import { resolveSurroundings, surroundCommands, withCommands } from "../surroundings.ts";
+import { confineTarget } from "./confine-target.ts";
 import { gentlePace } from "./pace.ts";
 import { makePlan } from "./plan.ts";
 import { supplyDefaults } from "./supply.ts";
@@ -48,15 +50,17 @@ export interface Preview {
 
 /** Plans the run, and collects the guards' findings. Throws where a drill finds no victim. */
 export async function previewRun(
-  request: PreviewRequest,
+  asked: PreviewRequest,
   facts: TargetFacts,
   signal: AbortSignal,
 ): Promise<Preview> {
+  const request = { ...asked, target: confineTarget(asked.target, asked.playbook) };
   const { registry, target, seed } = request;
   const playbook = await supplyDefaults(request.playbook, registry, target, signal);
   const view = await readCluster(target, signal);
   const access = [
     ...(await checkSiteCapabilities(playbook, registry, target)),
+    ...checkNamespaces(playbook, registry),
     ...(await checkSitePermissions(playbook, registry, target, signal)),
   ];
   const first = [...access, ...checkTarget(playbook, target)];

@@ -11,6 +11,7 @@ import { etcdReader } from "../../clients/etcd/reader.ts";
 import { openKube } from "../../clients/kube/client.ts";
 import { kubeLimits } from "../../clients/kube/limits.ts";
 import { etcdHas } from "../../core/etcd/versions.ts";
+import { confineKube } from "../../core/kube/confine.ts";
 import { joinLimits, toLimits } from "../../core/limits.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import type { ClusterIdentity, Environment } from "../../core/target/environment.ts";
@@ -232,8 +233,14 @@ export async function openCluster(
     runnerWatch: undoTimers.watch,
     disarmUndoTimer: undoTimers.disarm,
     undoTimers: undoTimers.list,
-    residue: (ignoreTags, signal) =>
-      findClusterResidue(context, operations.families, undoTimers, ignoreTags, signal),
+    residue: (ignoreTags, signal, namespaces) =>
+      findClusterResidue(
+        { ...context, kube: context.kube && confineKube(context.kube, namespaces) },
+        operations.families,
+        undoTimers,
+        ignoreTags,
+        signal,
+      ),
     snapshotDir,
     [Symbol.asyncDispose]: close,
   };

@@ -9,8 +9,8 @@ export function withStatedRepair(precautions: Precautions, after: string | undef
   if (after === undefined) return precautions;
   return {
     ...precautions,
-    findings: async (signal) => {
-      const found = await precautions.findings(signal);
+    findings: async (signal, namespaces) => {
+      const found = await precautions.findings(signal, namespaces);
       return { ...found, healers: applyStatement(found.healers, after) };
     },
   };

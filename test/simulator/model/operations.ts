@@ -30,6 +30,7 @@ const WAIT = { everyMs: 200, limitMs: 120_000 };
 
 const REAL_OPERATIONS: ReadonlySet<string> = new Set<KubeOp["op"]>([
   "kube.addWebhook",
+  "kube.awaitRollouts",
   "kube.closeOpened",
   "kube.closeWebhooks",
   "kube.cordon",
@@ -37,6 +38,7 @@ const REAL_OPERATIONS: ReadonlySet<string> = new Set<KubeOp["op"]>([
   "kube.deleteNamespace",
   "kube.deletePods",
   "kube.drain",
+  "kube.evictInTurn",
   "kube.labelNode",
   "kube.openUnanswered",
   "kube.openWebhooks",

@@ -1,7 +1,8 @@
 import { ProgramFailedError } from "../../../src/core/errors.ts";
+import type { Workload } from "../../../src/core/kube/objects.ts";
 import type { customOperations } from "../../../src/core/operations/custom.ts";
 import { say } from "../../../src/text/say.ts";
-import type { Fakes } from "./world.ts";
+import { type Fakes, reachApi } from "./world.ts";
 
 export const customFakes: Fakes<typeof customOperations> = {
   "command.run": (op, { cluster }) => {
@@ -12,8 +13,19 @@ export const customFakes: Fakes<typeof customOperations> = {
       throw new ProgramFailedError(1, say`"has ${name}" ended with exit code 1`);
     return { argv: op.argv, exitCode: 0 };
   },
-  "change.run": () => ({ exitCode: 0 }),
+  "change.run": ({ argv }, { plane }) => {
+    if (argv.at(-1) === "deploy-web") stampWeb(reachApi(plane));
+    return { exitCode: 0 };
+  },
   "change.check": () => ({ exitCode: 0 }),
   "change.rollBack": () => ({ exitCode: 0 }),
   "manual.prompt": () => ({ answer: "done" }),
 };
+
+/** Gives the Deployment web a new pod template. */
+function stampWeb(kube: ReturnType<typeof reachApi>): void {
+  const web = kube.all<Workload>("deployments").find(({ metadata }) => metadata.name === "web");
+  const metadata = { ...web?.spec?.template?.metadata, annotations: { version: "2" } };
+  const spec = { ...web?.spec, template: { ...web?.spec?.template, metadata } };
+  kube.put("deployments", { ...web, spec } as Workload);
+}

@@ -41,6 +41,13 @@ export const workloadFakes: Fakes<typeof workloadOperations> = {
       kube.drop("pods", pod.metadata.namespace, pod.metadata.name);
     return { unfinished: [] };
   },
+  "kube.evictInTurn": (op, { plane }) => ({
+    turns: op.workloads.map(({ namespace, workload, pods }) => {
+      for (const { name } of pods) reachApi(plane).drop("pods", namespace, name);
+      return { workload, evicted: pods.map(({ name }) => name), status: "done", message: "" };
+    }),
+  }),
+  "kube.awaitRollouts": () => ({ changed: ["demo/web"], unfinished: [] }),
   "kube.deletePods": (op, { plane }) => {
     const kube = reachApi(plane);
     for (const { name, uid } of op.pods) {

@@ -1,5 +1,6 @@
 // The events that a run journals about each workload of a team's application, and the result that
 // its record holds for each.
+import type { Fragility } from "../../../core/application/fragile.ts";
 import type { Role } from "../../../core/application/roles.ts";
 
 import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
@@ -18,6 +19,8 @@ export interface WorkloadWatched extends FromMessage {
   readonly isBystander?: boolean;
   /** Only for a probe with `others`, whose runs also record the pods of each workload. */
   readonly role?: Role;
+  /** The reason that it is an onlooker, although the selection includes it. */
+  readonly sparedFor?: Fragility;
   /** It has no Service for clients, so only its replicas are judged. */
   readonly isWorker?: boolean;
   /** A release brought it after the probes had started, so it counts as a worker. */

@@ -23,6 +23,8 @@ export interface WorkloadFacts {
    * a fault that takes no pods, such as a lost etcd member.
    */
   readonly isConcerned: boolean;
+  /** The team's own change left its pod template as it was. */
+  readonly isUnchanged: boolean;
   /** Its pods could not be evicted or replaced. */
   readonly isStuck: boolean;
   /** All its pods were on a lost node. */
@@ -74,6 +76,10 @@ export function listWorkloadFacts(collected: Collected): readonly WorkloadFacts[
         release !== undefined ||
         disruptions.length === 0 ||
         disruptions.some(({ isWholeStore }) => isWholeStore),
+      isUnchanged:
+        disruption === undefined &&
+        disruptions.length > 0 &&
+        disruptions.every(({ isTeamChange }) => isTeamChange),
       isStuck: disruption !== undefined && isStuckIn(traits, disruption),
       isStranded: disruption?.type === "node" && lostPods.length === traits.pods.length,
       hasLostMajority:

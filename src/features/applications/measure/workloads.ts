@@ -2,6 +2,7 @@
 // pass needs both its requests and its replicas. A spared workload is one that the drill does not
 // select: an "onlooker" gets requests without a limit, and a "left-out" one gets none.
 
+import { describeFragility } from "../../../core/application/fragile.ts";
 import { isSpared } from "../../../core/application/roles.ts";
 import { mayHoldData } from "../../../core/application/state-sign.ts";
 import type { Harm } from "../../../core/harm.ts";
@@ -72,6 +73,7 @@ export function judgeWorkloads(
     const row =
       findMiss(measurements) ??
       findUnreleased(measurements) ??
+      findUntouched(measurements) ??
       findUntested(measurements) ??
       judgeTested(measurements);
     if (row === null) return [];
@@ -179,6 +181,8 @@ function findMiss(measurements: Measurements): Row | null {
     );
   if (worst?.verdict === "missed") return describeResult(worst, measurements);
   if (!isStuck) return null;
+  if (disruption?.type === "eviction" && disruption.nodes === undefined)
+    return miss(say`eviction blocked`, say`The cluster refused to evict a pod of ${name}.`);
   return disruption?.type === "eviction"
     ? miss(say`drain blocked`, say`The drain could not evict a pod of ${name}.`)
     : miss(say`rollout stuck`, say`The rollout of ${name} did not finish.`);
@@ -203,6 +207,20 @@ function findUnreleased({ name, release, asking, watched }: Measurements): Row |
   return release.absence === "removed"
     ? advisoryRow(say`removed{@workload}`, say`The release removed ${name}.`)
     : advisoryRow(say`scaled to 0`, say`The release left ${name} without replicas.`);
+}
+
+/** Returns a row without a verdict if the workload was fragile, or the team's change passed it by. */
+function findUntouched({ name, watched, isUnchanged }: Measurements): Row | null {
+  if (watched.sparedFor !== undefined) {
+    const why = describeFragility(watched.sparedFor);
+    return advisoryRow(
+      say`spared: ${why}`,
+      say`Firedrill spared ${name}, because ${why}. To drill it too, add its name to the parameter "workloads".`,
+    );
+  }
+  return isUnchanged && !isSpared(watched.role)
+    ? advisoryRow(say`not changed{@workload}`, say`The change gave ${name} no new pod template.`)
+    : null;
 }
 
 /**

@@ -2,6 +2,7 @@
 // entry point of a `service` probe with `others: true`. That probe also asks "onlookers": workloads
 // that the drill does not name, and whose failed requests have no limit.
 
+import { findFragility } from "../../../core/application/fragile.ts";
 import { findRole, isSpared, type Role } from "../../../core/application/roles.ts";
 import { runsKnownStore } from "../../../core/application/state-sign.ts";
 import { type Autoscaler, readTraits } from "../../../core/application/traits.ts";
@@ -42,7 +43,6 @@ export async function findRequests(
   signal: AbortSignal,
 ): Promise<ApplicationRequests> {
   const { bystanders = "" } = params;
-  const roleOf = (name: string): Role => findRole({ workloads: selected, bystanders }, name);
   const [workloads, { rules, forbidden }, budgets, autoscalers] = await Promise.all([
     readWorkloads(kube, [selected, bystanders], signal),
     readRules(kube, signal),
@@ -50,6 +50,15 @@ export async function findRequests(
     kube.list<Autoscaler>("horizontalpodautoscalers", {}, signal),
     refuseUnknownPaths(kube, params, signal),
   ]);
+  const fragile = new Map(
+    params.spareFragile === true
+      ? workloads.map((each) => [each.name, findFragility(each, selected)])
+      : [],
+  );
+  const roleOf = (name: string): Role =>
+    fragile.get(name) === undefined
+      ? findRole({ workloads: selected, bystanders }, name)
+      : "onlooker";
   const found = await readBackends(kube, workloads, signal);
   const backends = (await withoutNodePreference(kube, found, params, signal)).filter((backend) =>
     backend.workloads.some((name) => roleOf(name) !== "left-out"),
@@ -71,13 +80,14 @@ export async function findRequests(
     (backend) => !backend.workloads.some((name) => controllers.has(name)),
   );
   const watched = workloads.map((workload) => {
-    const role = roleOf(workload.name);
+    const [role, sparedFor] = [roleOf(workload.name), fragile.get(workload.name)];
     const own = choices.filter(
       ({ backend }) => role !== "left-out" && backend.workloads.includes(workload.name),
     );
     return {
       traits: readTraits(workload, budgets.items, autoscalers.items),
       role,
+      ...(sparedFor && { sparedFor }),
       isBystander: role === "bystander",
       needsPage:
         !controllers.has(workload.name) &&

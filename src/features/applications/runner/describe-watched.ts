@@ -45,6 +45,7 @@ export function describeWatched(
     probes: placed.map(({ probe }) => probe),
     ...(isBystander && { isBystander }),
     ...(role && { role }),
+    ...(watched.sparedFor && { sparedFor: watched.sparedFor }),
     ...(isWorker && { isWorker }),
     ...(watched.needsPage === true && { needsPage: true }),
     ...(untested.length > 0 && { untested }),

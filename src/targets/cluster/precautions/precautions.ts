@@ -5,6 +5,7 @@ import { findHealers } from "../../../clients/kube/healers.ts";
 import { errorText, FiredrillError } from "../../../core/errors.ts";
 import type { RawKube } from "../../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
+import { confineKube } from "../../../core/kube/confine.ts";
 import { CONTROL_PLANE_LABEL } from "../../../core/kube/node-roles.ts";
 import {
   type DaemonSet,
@@ -54,7 +55,11 @@ export function clusterPrecautions(
       context.kube === null && context.machines.length === 0
         ? claimByKey(context.clients, claimant, signal)
         : claimWithPods(context, claimant, signal),
-    findings: (signal) => readCircumstances(context, signal),
+    findings: (signal, namespaces) =>
+      readCircumstances(
+        { ...context, kube: context.kube && confineKube(context.kube, namespaces) },
+        signal,
+      ),
   };
 }
 
@@ -94,7 +99,12 @@ export async function readCircumstances(
     Promise.all(enteredMachines(machines).map(readClock)),
     kube === null ? { underWay: [], healers: [] } : readApi(kube, retryPauseMs, signal),
   ]);
-  return { clocks: clocks.filter((clock) => clock !== null), ...found, notAsked };
+  return {
+    clocks: clocks.filter((clock) => clock !== null),
+    ...found,
+    notAsked,
+    ...(kube?.namespaces && { isConfined: true }),
+  };
 }
 
 type Read<T> = { readonly value?: T; readonly unread?: Unread };
@@ -136,7 +146,14 @@ async function readApi(
     list<DaemonSet>("daemonsets"),
     list<Workload>("statefulsets"),
     list<Node>("nodes"),
-    tryToRead(() => findHealers(failWhenOverloaded(kube), signal), MAX_TRIES, pauseMs, signal),
+    // A confined run takes no node down, so nothing would repair one.
+    tryToRead(
+      async () =>
+        kube.namespaces === undefined ? await findHealers(failWhenOverloaded(kube), signal) : [],
+      MAX_TRIES,
+      pauseMs,
+      signal,
+    ),
   ]);
   const rollout = (kind: string, objects: readonly KubeObject[] = []): Circumstances["underWay"] =>
     objects.map((object) => say`${kind} ${objectName(object)} is being rolled out`);

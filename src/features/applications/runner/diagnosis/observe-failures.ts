@@ -26,10 +26,15 @@ interface Followed extends WorkloadWatched {
 }
 
 export function observeFailures({
+  playbook: { namespaces },
   target: { kube, environment },
 }: RunOptions): RunObserver | undefined {
   if (kube === null) return undefined;
-  const collector = new EvidenceCollector(kube, environment === "disposable");
+  // A confined run may share even a disposable cluster, and has no right to logs or Secrets.
+  const collector = new EvidenceCollector(
+    kube,
+    environment === "disposable" && namespaces === undefined,
+  );
   return {
     onEvent: (event) => collector.note(event),
     start: ({ journal }, resources) => {

@@ -1,0 +1,61 @@
+// Finds the workloads that a drill on a team's own cluster spares, unless the team names them.
+
+import { z } from "zod";
+import { abbreviateList } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
+import { createError } from "../errors.ts";
+import { parseSelection } from "./selection.ts";
+import { findStateSign } from "./state-sign.ts";
+import type { StateSign } from "./workload-traits.ts";
+import type { AppWorkload } from "./workloads.ts";
+
+/** The reason that losing a pod could cost a workload its data or its only replica. */
+export type Fragility = Exclude<StateSign, "none"> | "one-replica" | "DaemonSet";
+
+export const spareFragileField = z
+  .boolean()
+  .optional()
+  .describe(
+    "With workloads: spare stores, pods that may hold data and single replicas, unless `workloads` has their names. Off by default.",
+  );
+
+/** Returns why a workload is spared. Undefined if it is sturdy, named, or not selected anyway. */
+export function findFragility(workload: AppWorkload, selected: string): Fragility | undefined {
+  const { includes, names } = parseSelection(selected);
+  if (!includes(workload.name) || names(workload.name)) return undefined;
+  const sign = findStateSign(workload);
+  if (sign !== "none") return sign;
+  if (workload.controller?.kind === "daemonsets") return "DaemonSet";
+  return workload.pods.length < 2 ? "one-replica" : undefined;
+}
+
+export function describeFragility(fragility: Fragility): Message {
+  const reasons: Record<Fragility, Message> = {
+    volume: say`it has a data volume`,
+    store: say`it is a store`,
+    StatefulSet: say`it is a StatefulSet`,
+    emptyDir: say`it may keep data in an emptyDir`,
+    unknown: say`no plain Deployment manages it`,
+    DaemonSet: say`it has one pod on each node`,
+    "one-replica": say`it has one replica`,
+  };
+  return reasons[fragility];
+}
+
+/** Drops the spared workloads, with a plan's note for each. Throws NOTHING_PICKED if none is left. */
+export function spareFragile(
+  workloads: readonly AppWorkload[],
+  selected: string,
+): { readonly sturdy: readonly AppWorkload[]; readonly spared: readonly Message[] } {
+  const sturdy = workloads.filter((each) => findFragility(each, selected) === undefined);
+  const spared = workloads.flatMap((each) => {
+    const fragility = findFragility(each, selected);
+    return fragility === undefined ? [] : [say`${each.name} (${describeFragility(fragility)})`];
+  });
+  if (sturdy.length > 0) return { sturdy, spared };
+  throw createError(
+    "NOTHING_PICKED",
+    say`every selected workload is spared: ${abbreviateList(spared, 10)}`,
+    say`name those that may lose a pod, for example with --set workloads=${workloads[0]?.name ?? ""}`,
+  );
+}
