@@ -73,6 +73,7 @@ export function runStarted(
     ...(playbook.canaries.namespace === null
       ? {}
       : { canaryNamespace: playbook.canaries.namespace }),
+    ...(playbook.namespaces && { namespaces: playbook.namespaces }),
     ...(podNamespaces.length > 0 && { podNamespaces }),
     rules: {
       recoveredForMs: playbook.after.recoveredForMs,

@@ -88,6 +88,17 @@ describe(
       expect(listOthers()).toEqual(others);
     });
 
+    test("recover needs no further permission", async () => {
+      const [after, plan] = [lab.cli.newestRun(), join(lab.cli.dir, "killed.json")];
+      const args = [...TARGET, ...IN_SHOP, "own-cluster/pod-eviction"];
+      await lab.cli.run(["plan", ...args, "--out", plan]);
+      const { child, ended } = lab.cli.start(["run", ...args, "--plan", plan]);
+      await lab.cli.untilEvent(({ type }) => type === "step.intent", { after, runner: child });
+      child.kill("SIGKILL");
+      await ended;
+      expect((await lab.cli.run(["recover"])).code).toBe(0);
+    });
+
     test("a deploy command that changes nothing is inconclusive", async () => {
       const { outcome } = await planAndRun(
         "own-cluster/deploy",

@@ -80,6 +80,8 @@ export interface RunStarted {
   readonly ledgerHead: string;
   /** The playbook's canary namespace; absent if the run creates its own. */
   readonly canaryNamespace?: string;
+  /** The playbook's `namespaces`, which `recover` stays in too. */
+  readonly namespaces?: readonly string[];
   /** Namespaces that probes name for their pods, which `recover` removes. */
   readonly podNamespaces?: readonly { readonly namespace: string; readonly site?: string }[];
   readonly rules: Rules;

@@ -26,6 +26,7 @@ import { createAnnouncer } from "../announce.ts";
 import { takeOver } from "../claim.ts";
 import { reportStillDown } from "../down/still-down.ts";
 import { collectLateSamples } from "../measuring/late-samples.ts";
+import { confineTarget } from "../plan/confine-target.ts";
 import { announceVerdict, sealJournal } from "../run/seal.ts";
 import { type ActiveRun, closeActive, lockCluster, lockTarget, thisProcess } from "../state.ts";
 import { cleanUpRun, disarmCompletedEarly } from "./clean-up-run.ts";
@@ -101,13 +102,13 @@ export async function recoverRun(
   const holder = thisProcess(run.run);
   using _lock = lockTarget(options.home, first, holder);
   await using reopened = resourceStack();
-  let target = first;
+  let target = confineTarget(first, findRunStarted(read.events) ?? {});
   let claim = await takeOver(target, run.run, options.operator);
   await using _claim = { [Symbol.asyncDispose]: async () => claim?.[Symbol.asyncDispose]() };
   const journal = continueJournal(run.journal, clockAnchor(read.events), options.onEvent);
   const restored: Text[] = [];
   const left: Text[] = [];
-  const recovery = { run, target: first, journal, events: read.events, options, restored, left };
+  const recovery = { run, target, journal, events: read.events, options, restored, left };
   const whyKeep = (intent: StepIntent) => findVeto(recovery, intent);
   const effects = options.registry && {
     registry: options.registry,
