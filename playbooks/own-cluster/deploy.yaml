@@ -2,7 +2,7 @@
 apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
-  name: own-deploy
+  name: deploy
   title: Your own deploy command
   description: >-
     Runs your deploy command once, waits for the rollouts that follow, and counts the requests that fail meanwhile.

@@ -2,7 +2,7 @@
 apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
-  name: own-pod-eviction
+  name: pod-eviction
   title: Pod evictions on your own cluster
   description: >-
     Evicts the pods in your namespaces one at a time, and counts the requests that fail meanwhile. Spares stores,

@@ -99,6 +99,9 @@ const ADDED_NAMES: ReadonlySet<string> = new Set([
   "application/store-crash",
   "application/upgrade",
   "custom/change",
+  "own-cluster/deploy",
+  "own-cluster/pod-eviction",
+  "own-cluster/replica-crash",
 ]);
 
 /** Turns kind/node-lost into nodes/node-freeze, and leaves other names alone. */

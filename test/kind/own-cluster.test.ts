@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { IMAGES } from "../../src/core/versions.ts";
 import { missingPrograms, needs } from "../support/needs.ts";
+import { createReader, type Reader } from "../support/reader.ts";
 import { webService } from "../support/shop.ts";
 import { type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
 
@@ -15,12 +16,12 @@ describe(
   needs((await whyNoKind()) ?? missingPrograms("kubectl")),
   () => {
     let lab: KindLab;
+    const adminKubeconfig = (): string => join(lab.cli.home, "kind", lab.name, "kubeconfig");
     const kubectl = (args: readonly string[], input = ""): string =>
-      execFileSync(
-        "kubectl",
-        ["--kubeconfig", join(lab.cli.home, "kind", lab.name, "kubeconfig"), ...args],
-        { input, encoding: "utf8" },
-      );
+      execFileSync("kubectl", ["--kubeconfig", adminKubeconfig(), ...args], {
+        input,
+        encoding: "utf8",
+      });
     const listPods = (namespace: string, app: string): string =>
       kubectl([
         "get",
@@ -32,12 +33,7 @@ describe(
         "-o",
         "jsonpath={..metadata.uid}",
       ]);
-    const planAndRun = async (...args: readonly string[]) => {
-      const plan = join(lab.cli.dir, `${args[0]?.replace("/", "-")}.json`);
-      await lab.cli.run(["plan", ...TARGET, ...IN_SHOP, ...args, "--out", plan]);
-      await lab.cli.run(["run", ...TARGET, ...IN_SHOP, ...args, "--plan", plan]);
-      return lab.cli.record();
-    };
+    let reader: Reader;
 
     beforeAll(async () => {
       lab = await startKindLab("single");
@@ -50,42 +46,43 @@ describe(
         kubectl(["apply", "-n", namespace, "-f", "-"], JSON.stringify(list));
       }
       kubectl(["wait", "deployments", "--all", "-A", "--for=condition=Available", "--timeout=3m"]);
-      const roles = await lab.cli.run([
-        "rbac",
-        "suites/own-cluster",
-        "own-cluster/deploy",
-        ...IN_SHOP,
-        "--service-account",
-        "shop/drill",
-      ]);
-      kubectl(["apply", "-f", "-"], roles.stdout);
-      const config = JSON.parse(kubectl(["config", "view", "--raw", "-o", "json"]));
-      config.users[0].user = { token: kubectl(["create", "token", "drill", "-n", "shop"]).trim() };
-      const kubeconfig = lab.cli.file("drill.kubeconfig", JSON.stringify(config));
-      await lab.cli.run([
-        "target",
-        "add",
-        "staging",
-        "--kubeconfig",
-        kubeconfig,
-        "--no-ssh",
-        "--environment",
-        "staging",
-      ]);
+      reader = createReader(lab.cli);
+      reader.useCluster(adminKubeconfig(), "admin");
     });
     afterAll(() => lab?.[Symbol.asyncDispose]());
+
+    test("an account gets the printed roles, and no access to a neighbour", async () => {
+      await reader.runLine("docs/guides/own-cluster.md", "firedrill rbac");
+      const config = JSON.parse(kubectl(["config", "view", "--raw", "-o", "json"]));
+      config.users[0].user = { token: kubectl(["create", "token", "drill", "-n", "shop"]).trim() };
+      lab.cli.file("drill.kubeconfig", JSON.stringify(config));
+      await reader.shell("kubectl --kubeconfig drill.kubeconfig get pods -n next-door", {
+        code: 1,
+      });
+      await reader.runBlock("docs/guides/own-cluster.md", "firedrill target add");
+    });
 
     test("evictions replace the pods of web, and no other", async () => {
       const listOthers = () => [listPods("shop", "cart"), listPods("next-door", "web")];
       const [web, others] = [listPods("shop", "web"), listOthers()];
-      const { outcome, workloads = [] } = await planAndRun("own-cluster/pod-eviction");
-      expect(outcome).toBe("passed");
+      await reader.runLine("docs/guides/own-cluster.md", "firedrill run");
+      const { workloads = [] } = lab.cli.record();
       expect(workloads.map(({ name, verdict }) => `${name} ${verdict}`).toSorted()).toEqual([
         "shop/cart inconclusive",
         "shop/web met",
       ]);
       expect(listPods("shop", "web")).not.toBe(web);
       expect(listOthers()).toEqual(others);
+    });
+
+    test.each([
+      ["kubectl -n shop rollout restart deploy/web", 0, /shop\/web +0 requests failed/],
+      ["true", 3, /changed no pod\s+template/],
+    ])("a deploy command that runs %s exits with %i", async (line, code, result) => {
+      await reader.shell(`printf '#!/bin/sh\\n${line}\\n' > deploy.sh && chmod +x deploy.sh`);
+      const plan = await reader.runLine("docs/guides/own-cluster.md", "own-cluster/deploy");
+      const next = /^Next: ([^]+)/m.exec(plan)?.[1] ?? "";
+      expect(await reader.shell(next, { code })).toMatch(result);
     });
 
     test("recover needs no further permission", async () => {
@@ -97,17 +94,6 @@ describe(
       child.kill("SIGKILL");
       await ended;
       expect((await lab.cli.run(["recover"])).code).toBe(0);
-    });
-
-    test("a deploy command that changes nothing is inconclusive", async () => {
-      const { outcome } = await planAndRun(
-        "own-cluster/deploy",
-        "--set",
-        "command=true",
-        "--set",
-        "changeWithin=3s",
-      );
-      expect(outcome).toBe("inconclusive");
     });
   },
 );

@@ -4,7 +4,6 @@ import { z } from "zod";
 import { counted, oneOrMany, say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { readReleaseChanged } from "../application/release.ts";
-import { READ_APPLICATION } from "../application/workloads.ts";
 import { objectName, type Workload } from "../kube/objects.ts";
 import { WORKLOAD_KINDS } from "../kube/workload-status.ts";
 import { operation, tag } from "./define.ts";
@@ -65,6 +64,10 @@ export function restartedName(workload: {
 function fullName({ namespace, name }: { namespace: string; name: string }): string {
   return `${namespace}/${name}`;
 }
+
+const FOLLOW_PODS = (["services", "pods", ...WORKLOAD_KINDS] as const).map(
+  (on) => ({ verbs: ["list"], on, purpose: say`see whether pods are ready` }) as const,
+);
 
 export const workloadOperations = [
   operation("kube.deletePods", {
@@ -152,7 +155,7 @@ export const workloadOperations = [
       timeoutMs: z.number().positive(),
     },
     permissions: () => [
-      ...READ_APPLICATION,
+      ...FOLLOW_PODS,
       { verbs: ["create"], on: "pods/eviction", purpose: say`evict pods` },
     ],
     part: "pods",
@@ -181,7 +184,7 @@ export const workloadOperations = [
       timeoutMs: z.number().positive(),
     },
     liveFields: ["before"],
-    permissions: () => READ_APPLICATION,
+    permissions: () => FOLLOW_PODS,
     disrupts: (_op, evidence) => ({
       type: "restart",
       isTeamChange: true,

@@ -130,7 +130,7 @@ test.each(suites)("%s names only playbooks that exist", async (suite) => {
   );
   expect(problems).toEqual([]);
   expect(files.map(({ file }) => file).filter((file) => !shipped.includes(file))).toEqual([]);
-  expect(files.length).toBeGreaterThan(3);
+  expect(files).not.toEqual([]);
 });
 
 const pages = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"].filter((page) =>

@@ -13,8 +13,8 @@ export const customFakes: Fakes<typeof customOperations> = {
       throw new ProgramFailedError(1, say`"has ${name}" ended with exit code 1`);
     return { argv: op.argv, exitCode: 0 };
   },
-  "change.run": ({ argv }, { plane }) => {
-    if (argv.at(-1) === "deploy-web") stampWeb(reachApi(plane));
+  "change.run": ({ argv }, world) => {
+    if (argv.at(-1) === "deploy-web") stampWeb(reachApi(world.plane));
     return { exitCode: 0 };
   },
   "change.check": () => ({ exitCode: 0 }),

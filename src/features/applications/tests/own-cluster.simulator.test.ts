@@ -112,7 +112,7 @@ describe("evictions", () => {
 });
 
 test("a crash spares what is fragile", async () => {
-  const result = await run("own-cluster/pod-crash", { prepare: addFragile });
+  const result = await run("own-cluster/replica-crash", { prepare: addFragile });
   const killed = listEvents(result, "step.intent").flatMap(({ breaks }) => breaks);
   expect(killed).toMatchObject([{ op: "container.kill", pod: expect.stringMatching(/^web/) }]);
 });

@@ -2,7 +2,7 @@
 apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
-  name: own-pod-crash
+  name: replica-crash
   title: Pod crash on your own cluster
   description: >-
     Kills one pod's main process in each workload of your namespaces, as the OOM killer does. Spares stores,
