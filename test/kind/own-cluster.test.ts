@@ -36,7 +36,7 @@ describe(
     let reader: Reader;
 
     beforeAll(async () => {
-      lab = await startKindLab("single");
+      lab = await startKindLab(join(import.meta.dirname, "support", "two-nodes.yaml"));
       execFileSync("kind", ["load", "docker-image", IMAGES.serviceProbe, "--name", lab.name]);
       const lifecycle = { preStop: { sleep: { seconds: 4 } } };
       const web = webService("web", 2, { terminationGracePeriodSeconds: 5 }, { lifecycle });
