@@ -7,6 +7,7 @@ import { missingPrograms, needs } from "../support/needs.ts";
 import { createReader, type Reader } from "../support/reader.ts";
 import { webService } from "../support/shop.ts";
 import { type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
+import { useShippedLimits } from "./support/shipped-limits.ts";
 
 const TARGET = ["--target", "cluster:staging"];
 const IN_SHOP = ["--set", "namespaces=shop"];
@@ -36,6 +37,7 @@ describe(
     let reader: Reader;
 
     beforeAll(async () => {
+      useShippedLimits("own-cluster");
       lab = await startKindLab(join(import.meta.dirname, "support", "two-nodes.yaml"));
       execFileSync("kind", ["load", "docker-image", IMAGES.serviceProbe, "--name", lab.name]);
       const lifecycle = { preStop: { sleep: { seconds: 4 } } };

@@ -4,10 +4,8 @@ import { confineKube, confinePermissions } from "../../core/kube/confine.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
 
-export function confineTarget(
-  target: Target,
-  { namespaces }: Pick<Playbook, "namespaces">,
-): Target {
+export function confineTarget(target: Target, run: Pick<Playbook, "namespaces"> | null): Target {
+  const namespaces = run?.namespaces;
   const { kube, precautions, permissions } = target;
   if (namespaces === undefined || kube === null) return target;
   return {

@@ -102,7 +102,7 @@ export async function recoverRun(
   const holder = thisProcess(run.run);
   using _lock = lockTarget(options.home, first, holder);
   await using reopened = resourceStack();
-  let target = confineTarget(first, findRunStarted(read.events) ?? {});
+  let target = confineTarget(first, findRunStarted(read.events));
   let claim = await takeOver(target, run.run, options.operator);
   await using _claim = { [Symbol.asyncDispose]: async () => claim?.[Symbol.asyncDispose]() };
   const journal = continueJournal(run.journal, clockAnchor(read.events), options.onEvent);
