@@ -90,12 +90,13 @@ describe(
     test("recover needs no further permission", async () => {
       const [after, plan] = [lab.cli.newestRun(), join(lab.cli.dir, "killed.json")];
       const args = [...TARGET, ...IN_SHOP, "own-cluster/pod-eviction"];
-      await lab.cli.run(["plan", ...args, "--out", plan]);
-      const { child, ended } = lab.cli.start(["run", ...args, "--plan", plan]);
+      const here = { cwd: lab.cli.dir };
+      await lab.cli.run(["plan", ...args, "--out", plan], here);
+      const { child, ended } = lab.cli.start(["run", ...args, "--plan", plan], here);
       await lab.cli.untilEvent(({ type }) => type === "step.intent", { after, runner: child });
       child.kill("SIGKILL");
       await ended;
-      expect((await lab.cli.run(["recover"])).code).toBe(0);
+      expect((await lab.cli.run(["recover"], here)).code).toBe(0);
     });
   },
 );
