@@ -25,6 +25,7 @@ export const NAVIGATION: Navigation = {
       "From a chart to a verdict": "docs/guides/pull-requests.md",
       "Secrets, databases and your own image": "docs/guides/stand-ins.md",
       "The application suite": "docs/guides/application.md",
+      "Drill it on your own cluster": "docs/guides/own-cluster.md",
       "Upgrades and lost writes": "docs/guides/upgrades.md",
     },
     "Check the evidence": {
