@@ -219,6 +219,13 @@ test.each([
   expect(draft([pod, claim])).toMatchObject({ names: [name], open: [] });
 });
 
+test("the image of a chart's scaffold is the team's, and its neighbour is not", () => {
+  expect(guessImages(["nginx:1.16.0", "acme.io/clamav"], ["Dockerfile"], "shop")).toEqual([
+    { name: "nginx:1.16.0", build: { tag: "shop:dev", dockerfile: "Dockerfile" } },
+    { name: "acme.io/clamav" },
+  ]);
+});
+
 test("each of the team's images is matched with its Dockerfile", () => {
   const images = [
     "acme.io/shop-api:1",

@@ -14,6 +14,9 @@ export interface ImageGuess {
 const PUBLISHED =
   /(?:^|\/)(?:busybox|alpine|debian|ubuntu|nginx|nginx-unprivileged|httpd|node|python|curl|kubectl|pause|envoy|oauth2-proxy|cloud-sql-proxy|gce-proxy|fluent-bit|pgbouncer|[\w-]*exporter)$|(?:^|\/)(?:bitnami\w*|registry\.k8s\.io)\//;
 
+/** `helm create` writes this image, and a team's pipeline sets the real one. */
+const SCAFFOLD = "nginx:1.16.0";
+
 /** Lists the images that may be the team's. `project` is the name of the repository's folder. */
 export function guessImages(
   images: readonly string[],
@@ -22,12 +25,12 @@ export function guessImages(
 ): readonly ImageGuess[] {
   const isPublished = (name: string): boolean =>
     PUBLISHED.test(name) || (isStoreName(name) && /^[a-z]+$/.test(basename(name)));
-  const names = [...new Set(images.map(repositoryName))].filter(
-    (name) => name !== "" && !isPublished(name),
-  );
+  const names = [
+    ...new Set(images.map((image) => (image === SCAFFOLD ? image : repositoryName(image)))),
+  ].filter((name) => name === SCAFFOLD || (name !== "" && !isPublished(name)));
   const [main] = dockerfiles.filter((file) => !/dev|test|local/i.test(file));
   return names.map((name) => {
-    const words = listWords(basename(name));
+    const words = listWords(name === SCAFFOLD ? project : basename(name));
     const own = dockerfiles.find((file) => {
       const labels = listWords(file).filter(
         (word) => !/^(?:docker|dockerfile|containerfile|src|apps?|services?|packages)$/.test(word),

@@ -4,6 +4,7 @@
 
 import { findFragility } from "../../../core/application/fragile.ts";
 import { findRole, isSpared, type Role } from "../../../core/application/roles.ts";
+import { isStandIn, STAND_IN_LABEL } from "../../../core/application/stand-in.ts";
 import { runsKnownStore } from "../../../core/application/state-sign.ts";
 import { type Autoscaler, readTraits } from "../../../core/application/traits.ts";
 import {
@@ -43,11 +44,12 @@ export async function findRequests(
   signal: AbortSignal,
 ): Promise<ApplicationRequests> {
   const { bystanders = "" } = params;
-  const [workloads, { rules, forbidden }, budgets, autoscalers] = await Promise.all([
+  const [workloads, { rules, forbidden }, budgets, autoscalers, standIns] = await Promise.all([
     readWorkloads(kube, [selected, bystanders], signal),
     readRules(kube, signal),
     kube.list<PodDisruptionBudget>("poddisruptionbudgets", {}, signal),
     kube.list<Autoscaler>("horizontalpodautoscalers", {}, signal),
+    kube.list("pods", { labelSelector: STAND_IN_LABEL }, signal),
     refuseUnknownPaths(kube, params, signal),
   ]);
   const fragile = new Map(
@@ -92,7 +94,9 @@ export async function findRequests(
       needsPage:
         !controllers.has(workload.name) &&
         !own.some(({ isNamed }) => isNamed) &&
-        (mayServeData(workload) || mayUseOthers(workload, workloads, usable)),
+        (mayServeData(workload) ||
+          mayUseOthers(workload, workloads, usable) ||
+          standIns.items.some(isStandIn)),
       ...describeChoices(own, forbidden),
     };
   });
