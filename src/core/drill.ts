@@ -9,7 +9,7 @@ import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
 import type { NodeFault } from "./planning/node-fault.ts";
 import type { ProbeSpec } from "./probe.ts";
-import type { NodeData } from "./records/node-data.ts";
+import type { NodeData } from "./records/nodes/node-data.ts";
 import type { FromMessage } from "./records/recorded.ts";
 import type { SiteEffect } from "./records/site-effect.ts";
 import type { DoseKind } from "./rise.ts";

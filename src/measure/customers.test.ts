@@ -177,7 +177,7 @@ test("only application probes are reported as service recovery", () => {
   expect(objectives.map(({ because }) => because.split(/ (?:recovered|failed) /)[0])).toEqual([
     "Service",
     "The API",
-    `"${WEB}", "workloads"`,
+    '"shop/web", "workloads"',
   ]);
   expect(run([web(healthy), REPLICAS], [goal(RTO)]).verdict).toMatch(
     /^Passed: none of 300 requests to shop\/web failed .* Replicas were/,

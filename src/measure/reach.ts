@@ -6,7 +6,7 @@ import {
   describeLeftData,
   describeUncheckedData,
   NODE_DATA_ADVICE,
-} from "../core/records/node-data.ts";
+} from "../core/records/nodes/node-data.ts";
 import { describeLost, type LostWorkload, type Reach } from "../core/records/reach.ts";
 import type { ObjectiveResult, RunRecord } from "../core/records/record.ts";
 import { hasRule } from "../core/records/rules.ts";

@@ -4,7 +4,7 @@
 import { isDataLedgerProbe } from "../core/data/data-ledger.ts";
 import { ETCD_STORE } from "../core/harm.ts";
 import { CLIENT_PATHS } from "../core/records/client-paths.ts";
-import { LEADER_LEASES, NODE_LEASES } from "../core/records/node-leases.ts";
+import { LEADER_LEASES, NODE_LEASES } from "../core/records/nodes/node-leases.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject, ownField } from "../util/json.ts";
 import { stepKind } from "./method.ts";

@@ -18,7 +18,7 @@ import type { PathsChecked } from "./client-paths.ts";
 import type { JournaledProbePlaced, ProbeClock, ProbeSkipped } from "./customers.ts";
 import type { Shortfall, StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
-import type { LeasesChecked } from "./node-leases.ts";
+import type { LeasesChecked } from "./nodes/node-leases.ts";
 import type { NotChecked } from "./not-checked.ts";
 import type { PodFate } from "./pod-fates.ts";
 import type { PressureReading } from "./pressure.ts";

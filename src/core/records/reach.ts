@@ -9,7 +9,7 @@ import { ownerKind, podOwnerName } from "../kube/pod-owner.ts";
 import { isPodHealthy } from "../kube/pod-status.ts";
 import { isSystemNamespace } from "../kube/workload-status.ts";
 import type { ProbeSpec } from "../probe.ts";
-import type { NodeData } from "./node-data.ts";
+import type { NodeData } from "./nodes/node-data.ts";
 
 export type LostWorkload = {
   /** "shop/cart" */

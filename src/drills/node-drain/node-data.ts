@@ -6,7 +6,7 @@ import type { KubeClient } from "../../core/kube/client.ts";
 import { objectName, type Pod, type Volume } from "../../core/kube/objects.ts";
 import { hasPodFinished } from "../../core/kube/pod-status.ts";
 import { retryRead } from "../../core/patient-read.ts";
-import type { NodeData } from "../../core/records/node-data.ts";
+import type { NodeData } from "../../core/records/nodes/node-data.ts";
 import { isOwnPod } from "../../core/records/reach.ts";
 import { LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 import { claimName } from "./bound-pods.ts";

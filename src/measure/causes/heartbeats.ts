@@ -4,7 +4,7 @@
 
 import { probeTraits } from "../../core/probe-traits.ts";
 import type { CauseKind } from "../../core/records/finding.ts";
-import { LEADER_LEASES, NODE_LEASES } from "../../core/records/node-leases.ts";
+import { LEADER_LEASES, NODE_LEASES } from "../../core/records/nodes/node-leases.ts";
 import type { Draft } from "../findings/draft.ts";
 import type { Evidence } from "../recovery.ts";
 import { type Cause, type FindCauses, followsStep, isAboutService } from "./cause.ts";

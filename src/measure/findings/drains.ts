@@ -1,7 +1,7 @@
 // Notes on what a drain cost beyond its limits: data left behind, closed ports and failed requests.
 
 import type { Outcome } from "../../core/outcome.ts";
-import { describeLeftData, NODE_DATA_ADVICE } from "../../core/records/node-data.ts";
+import { describeLeftData, NODE_DATA_ADVICE } from "../../core/records/nodes/node-data.ts";
 import { joinNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { tallyRequests } from "../availability.ts";

@@ -18,7 +18,7 @@ import {
   type SentinelCheck,
   type StepIntent,
 } from "../../core/records/event.ts";
-import type { LeasesChecked } from "../../core/records/node-leases.ts";
+import type { LeasesChecked } from "../../core/records/nodes/node-leases.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import type { RunStarted } from "../../core/records/run-started.ts";
 import type { Residue, TargetFacts } from "../../core/target/target.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { mentions } from "../../../test/support/message-values.ts";
 import { inEnglish, measureCrash } from "../../../test/support/run-facts.ts";
 import { OLDEST_RULES } from "../../../test/support/synthetic-run.ts";
-import type { LeaderGap, LeasesChecked } from "../../core/records/node-leases.ts";
+import type { LeaderGap, LeasesChecked } from "../../core/records/nodes/node-leases.ts";
 import { heartbeatCaveats, listLostHeartbeats, listLostLeaders } from "./node-leases.ts";
 
 const [, EVIDENCE] = measureCrash();

@@ -7,7 +7,7 @@ import {
   type LeasesChecked,
   NODE_LEASES,
   type NodeGroup,
-} from "../../core/records/node-leases.ts";
+} from "../../core/records/nodes/node-leases.ts";
 import { hasRule } from "../../core/records/rules.ts";
 import { advisedSentences } from "../../text/advised.ts";
 import { joinNames, listNames } from "../../text/lists.ts";

@@ -1,6 +1,6 @@
 // Decides whether the scheduler and the controller manager keep a leader while an API server is down.
 import type { LeaseView } from "../../core/kube/client.ts";
-import type { LeaderGap } from "../../core/records/node-leases.ts";
+import type { LeaderGap } from "../../core/records/nodes/node-leases.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { HUNG_CONNECTION_MS } from "./bystander.ts";
 

@@ -2,7 +2,7 @@
 // covers one fault, from its start until the next fault or the end of the run.
 
 import type { StepIntent } from "../../core/records/event.ts";
-import type { LeasesChecked, NodeGroup } from "../../core/records/node-leases.ts";
+import type { LeasesChecked, NodeGroup } from "../../core/records/nodes/node-leases.ts";
 import { allowedMs, type Bystander, isBeating, silentMs } from "./bystander.ts";
 import { type Leader, listLeaderGaps, noteLeaderAtUndo } from "./leaders.ts";
 

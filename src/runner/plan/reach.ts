@@ -8,7 +8,7 @@ import { ownerKind, podOwnerName } from "../../core/kube/pod-owner.ts";
 import { isPodHealthy } from "../../core/kube/pod-status.ts";
 import { patientKube } from "../../core/patient-kube.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
-import { describeWriter, type NodeData } from "../../core/records/node-data.ts";
+import { describeWriter, type NodeData } from "../../core/records/nodes/node-data.ts";
 import {
   describeLost,
   isDnsPod,

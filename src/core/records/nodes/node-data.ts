@@ -1,7 +1,7 @@
 // Data that stays on a node's disk when a drain moves the pods that wrote it.
 
-import { abbreviateList } from "../../text/lists.ts";
-import { say, type Text } from "../../text/say.ts";
+import { abbreviateList } from "../../../text/lists.ts";
+import { say, type Text } from "../../../text/say.ts";
 
 const MAX_NAMED = 5;
 
