@@ -20,7 +20,7 @@ async function query(sql) {
 }
 
 if (process.argv[2] === "migrate") {
-  query(process.env.MIGRATION ?? "CREATE TABLE IF NOT EXISTS notes (text text)");
+  void query(process.env.MIGRATION ?? "CREATE TABLE IF NOT EXISTS notes (text text)");
 } else {
   fetch(process.env.TELEMETRY_URL).catch(() => {});
   createServer((request, response) => {

@@ -75,6 +75,14 @@ export const DEPLOY_OPTIONS: readonly OptionHelp[] = [
   },
 ];
 
+const SEAL_FLAGS: readonly string[] = ["sealed", "allow-host"];
+
+/** The sections of a command's help that hold `DEPLOY_OPTIONS`. */
+export const DEPLOY_GROUPS = {
+  "Your application": DEPLOY_FLAGS.filter((flag) => !SEAL_FLAGS.includes(flag)),
+  "Its seal": SEAL_FLAGS,
+};
+
 export const UPGRADE_OPTIONS: readonly OptionHelp[] = [
   {
     flag: "upgrade-from",

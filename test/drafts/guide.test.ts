@@ -9,6 +9,8 @@ import { missingPrograms, needs } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
 
 const EXAMPLE = join("examples", "stand-ins");
+const RESET = `DO 'DECLARE s name; BEGIN FOR s IN SELECT nspname FROM pg_namespace WHERE nspname !~ ''^(pg_|information)''
+  LOOP EXECUTE format(''DROP SCHEMA %I CASCADE'', s); END LOOP; END'; CREATE SCHEMA public; CREATE TABLE notes ()`;
 const flatten = (text: string) => text.replace(/\s+/g, " ");
 
 describe(
@@ -46,7 +48,7 @@ describe(
       );
       writeFileSync(
         join(cwd, "chart", "values.yaml"),
-        'migration: "DROP SCHEMA IF EXISTS firedrill CASCADE; DROP SCHEMA public CASCADE; CREATE SCHEMA public; CREATE TABLE notes ()"\npreStopSeconds: 5\n',
+        `migration: ${JSON.stringify(RESET)}\npreStopSeconds: 5\n`,
       );
       const suite = join(cwd, "firedrill", "suite.yaml");
       const upgrade =

@@ -9,7 +9,7 @@ import { resolveReportsDir } from "../../app/run/resolve-reports-dir.ts";
 import { runMany } from "../../app/run/run-many.ts";
 import { loadSigner } from "../../app/signing.ts";
 import type { SavedSuite } from "../../app/suite-reader.ts";
-import { DEPLOY_FLAGS, isSetUpError, UPGRADE_FLAGS } from "../../core/application/deploy.ts";
+import { isSetUpError, UPGRADE_FLAGS } from "../../core/application/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { requireBuiltIn } from "../../core/missing-feature.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -18,7 +18,7 @@ import { featureSuiteRunners } from "../../features/joined/suite-runners.ts";
 import { say } from "../../text/say.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
-import { DEPLOY_OPTIONS, UPGRADE_OPTIONS } from "../deploy-flags.ts";
+import { DEPLOY_GROUPS, DEPLOY_OPTIONS, UPGRADE_OPTIONS } from "../deploy-flags.ts";
 import { describeInvocation } from "../invocation.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { numberFlag, setFlags } from "../parse-flags.ts";
@@ -57,7 +57,7 @@ export const help: CommandHelp = extendHelp({
     "stop or a crash. See docs/start/exercise.md.",
   groups: {
     "Disposable cluster": ["members", "with", "config", "image", "keep"],
-    "Your application": DEPLOY_FLAGS,
+    ...DEPLOY_GROUPS,
     "Its upgrade": UPGRADE_FLAGS,
     "Plan and approval": ["plan", "approval", "operator-key"],
   },

@@ -4,7 +4,7 @@ import type { Io } from "../../app/io.ts";
 import { createTargetHost } from "../../app/target/open-target.ts";
 import { requireSupportedType } from "../../app/target/platform.ts";
 import { checkName, parseTarget } from "../../app/target/use-target.ts";
-import { DEPLOY_FLAGS, UPGRADE_FLAGS } from "../../core/application/deploy.ts";
+import { UPGRADE_FLAGS } from "../../core/application/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { StartRequest } from "../../core/target/target-type.ts";
@@ -12,7 +12,7 @@ import { targetTypes } from "../../targets/index.ts";
 import { messageText, say } from "../../text/say.ts";
 import { parseSize } from "../../util/size.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
-import { DEPLOY_OPTIONS, deployFlags } from "../deploy-flags.ts";
+import { DEPLOY_GROUPS, DEPLOY_OPTIONS, deployFlags } from "../deploy-flags.ts";
 import { copyKubeconfig, requireOwnKubeconfig } from "../kubeconfig-file.ts";
 import { expectPositionals, membersFlag, numberFlag } from "../parse-flags.ts";
 import { KIND_OPTIONS, withKubernetesFlag } from "../target-flags.ts";
@@ -29,7 +29,7 @@ export const help: CommandHelp = {
     "created a kind cluster of that name, it is reused.",
   groups: {
     Target: ["name", "config", "image", "kubeconfig"],
-    "Your application": DEPLOY_FLAGS,
+    ...DEPLOY_GROUPS,
     "Local etcd": ["members", "quota", "etcd-arg", "base-port"],
     "Local Kubernetes": [
       "with",

@@ -4,13 +4,21 @@ import { z } from "zod";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { createError } from "../errors.ts";
+import { readWorkloadStatus } from "../kube/workload-status.ts";
 import { parseSelection } from "./selection.ts";
 import { findStateSign } from "./state-sign.ts";
 import type { StateSign } from "./workload-traits.ts";
 import type { AppWorkload } from "./workloads.ts";
 
 /** The reason that losing a pod could cost a workload its data or its only replica. */
-export type Fragility = Exclude<StateSign, "none"> | "one-replica" | "DaemonSet";
+export type Fragility = Exclude<StateSign, "none"> | "one-replica" | "DaemonSet" | "protected";
+
+/** Autoscalers obey these annotations, but the Eviction API doesn't. */
+const DO_NOT_EVICT = {
+  "karpenter.sh/do-not-disrupt": "true",
+  "karpenter.sh/do-not-evict": "true",
+  "cluster-autoscaler.kubernetes.io/safe-to-evict": "false",
+};
 
 export const spareFragileField = z
   .boolean()
@@ -25,8 +33,15 @@ export function findFragility(workload: AppWorkload, selected: string): Fragilit
   if (!includes(workload.name) || names(workload.name)) return undefined;
   const sign = findStateSign(workload);
   if (sign !== "none") return sign;
-  if (workload.controller?.kind === "daemonsets") return "DaemonSet";
-  return workload.pods.length < 2 ? "one-replica" : undefined;
+  const { controller, pods } = workload;
+  if (controller?.kind === "daemonsets") return "DaemonSet";
+  // A single replica has two pods during a rollout.
+  const desired = controller && readWorkloadStatus(controller.kind, controller.object).desired;
+  if (Math.min(pods.length, desired ?? Infinity) < 2) return "one-replica";
+  const isProtected = pods.some(({ metadata }) =>
+    Object.entries(DO_NOT_EVICT).some(([name, value]) => metadata.annotations?.[name] === value),
+  );
+  return isProtected ? "protected" : undefined;
 }
 
 export function describeFragility(fragility: Fragility): Message {
@@ -37,6 +52,7 @@ export function describeFragility(fragility: Fragility): Message {
     emptyDir: say`it may keep data in an emptyDir`,
     unknown: say`no plain Deployment manages it`,
     DaemonSet: say`it has one pod on each node`,
+    protected: say`an annotation asks not to evict it`,
     "one-replica": say`it has one replica`,
   };
   return reasons[fragility];

@@ -42,8 +42,11 @@ export function listChanged(evidence: Json): readonly string[] {
 export type EvictionTurn = {
   readonly workload: string;
   readonly evicted: readonly string[];
-  /** `refused`: a budget or webhook said no. `unready`: it lacks a replica. `slow`: time ran out. */
-  readonly status: "done" | "refused" | "unready" | "slow";
+  /**
+   * `refused`: a budget or webhook said no. `unready`: it lacks a replica. `slow`: time ran out.
+   * `shrunk`: it is down to one replica.
+   */
+  readonly status: "done" | "refused" | "unready" | "slow" | "shrunk";
   /** The cluster's words. */
   readonly message: string;
 };

@@ -41,7 +41,7 @@ export async function evictInTurn(
   for (const victim of workloads) {
     const turn = await evictWorkload({ victim, kube, signal, podTimeoutMs, untilMs });
     turns.push(turn);
-    if (turn.status === "unready" || turn.status === "slow") break;
+    if (["unready", "slow", "shrunk"].includes(turn.status)) break;
   }
   return { turns };
 }
@@ -59,6 +59,8 @@ async function evictWorkload(turn: Turn): Promise<EvictionTurn> {
   if (before !== "done") return end(before);
   for (const pod of pods) {
     if (monoMs() > turn.untilMs) return end("slow");
+    // An autoscaler may have left a single replica since the plan.
+    if (pods.length > 1 && (await readReplicas(turn, undefined)).count < 2) return end("shrunk");
     const { kind, says } = await evictPod(turn, pod);
     if (kind === "accepted") evicted.push(pod.name);
     else if (kind !== "gone") return end(kind, says);
@@ -118,6 +120,7 @@ async function readReplicas({ victim, kube, signal }: Turn, evictedUid: string |
       : readWorkloadStatus(controller.kind, controller.object).desired;
   return {
     ready: pods.map(({ metadata }) => metadata.uid).join(),
+    count: Math.min(pods.length, desired),
     isComplete: pods.length >= desired,
     isStopping:
       evictedUid !== undefined &&

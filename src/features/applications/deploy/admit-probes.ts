@@ -32,10 +32,13 @@ export async function whileAdmitting<T>(
   };
   const handlers = { onSync: onChange, onEvent: onChange };
   const watch = kube.watch(RESOURCE, { labelSelector: `!${TWIN_LABEL}` }, handlers);
-  const result = await work().finally(async () => {
+  let result: T;
+  try {
+    result = await work();
+  } finally {
     watch[Symbol.dispose]();
     await syncing;
-  });
+  }
   await retryRead(() => syncTwins(kube, signal), signal);
   return result;
 }

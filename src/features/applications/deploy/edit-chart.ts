@@ -30,7 +30,9 @@ export async function editChart(
     const [, templates, folder = "", file = ""] = TEMPLATE.exec(name) ?? [];
     if (templates === undefined || file === "NOTES.txt") return [[name, Buffer.concat(bytes)]];
     const original = `${folder}${HIDDEN}${file}`;
-    const output = `(include (print .Template.BasePath ${JSON.stringify(`/${original}`)}) .)`;
+    // A dependency's alias changes its path, and another template may include it without `.Template`.
+    const base = `((.Template).BasePath | default ${JSON.stringify(templates.slice(0, -1))})`;
+    const output = `(include (print ${base} ${JSON.stringify(`/${original}`)}) .)`;
     return [
       [`${templates}${original}`, Buffer.concat(bytes)],
       [name, Buffer.from(editInHelm(output, edits))],

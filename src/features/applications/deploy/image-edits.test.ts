@@ -15,6 +15,8 @@ test.each([
   ["acme.io/shop", "image: >-\n  acme.io/shop:1\n", "image: >-\n  mine:1\n"],
   ["acme.io/shop", "image: &own acme.io/shop:1\r\n", "image: &own mine:1\r\n"],
   ["acme.io/shop", "image: acme.io/shop:${TAG}", "image: mine:1"],
+  ["acme.io/shop", "image: acme.io/shop:${TAG:-latest}", "image: mine:1"],
+  ["acme.io/shop", "image: acme.io/shop:%!s(<nil>)", "image: mine:1"],
   ["${IMAGE}", "image: ${IMAGE}:__TAG__", "image: mine:1"],
   ["shop", "image: docker.io/library/shop:1", "image: mine:1"],
   ["docker.io/acme/shop", "image: acme/shop", "image: mine:1"],

@@ -11,7 +11,7 @@ export interface Edit {
 const KEY = String.raw`(\bimage["']?\s*:\s*(?:&\S+\s+)?(?:[>|]-?\s+)?["']?)`;
 const DOCKER_HUB = String.raw`(?:(?:index\.)?docker\.io/)?(?:library/)?`;
 /** A tag may be empty, or a placeholder that the team's pipeline fills in. */
-const ANY_TAG = String.raw`(?::(?:\$\{\w+\}|\$\(\w+\)|<[\w-]+>|[\w.$%-])*)?`;
+const ANY_TAG = String.raw`(?::(?:\$\{[^}\n]*\}|\$\(\w+\)|%!s\(<nil>\)|<[\w-]+>|[\w.$%-])*)?`;
 const ANY_DIGEST = "(?:@sha256:[0-9a-f]+)?";
 const END = String.raw`(["'\s,}]|$)`;
 
@@ -29,8 +29,9 @@ export function replaceImage(name: string, image: string): Edit {
   return { pattern: `${KEY}${DOCKER_HUB}${literal}${version}${END}`, text: image };
 }
 
-export function matchesText({ pattern }: Edit, text: string): boolean {
-  return new RegExp(pattern).test(text);
+/** Whether replacing `name` would replace this image. */
+export function namesImage(name: string, image: string): boolean {
+  return new RegExp(replaceImage(name, "").pattern).test(`image: ${image}`);
 }
 
 export function applyEdits(text: string, edits: readonly Edit[]): string {

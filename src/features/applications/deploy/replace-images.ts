@@ -5,17 +5,12 @@ import { abbreviateList } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
 import { listAllObjects, listContainers, splitDocuments } from "./documents.ts";
 import { editChart } from "./edit-chart.ts";
-import {
-  applyEdits,
-  type Edit,
-  matchesText,
-  NO_FORCED_PULLS,
-  replaceImage,
-} from "./image-edits.ts";
-import { repositoryName } from "./image-name.ts";
+import { applyEdits, type Edit, NO_FORCED_PULLS, namesImage, replaceImage } from "./image-edits.ts";
+import { hasMovingTag, repositoryName } from "./image-name.ts";
 import type { SetUpProblem } from "./problems.ts";
 import { lastLines } from "./programs.ts";
 import { type Rendered, type RenderOptions, renderSource } from "./render.ts";
+import { isOnlyForTests } from "./test-hooks.ts";
 
 /** Replaces the images in one source. `images` maps to the names under which the nodes have them. */
 export async function replaceImages(
@@ -39,7 +34,7 @@ export async function replaceImages(
   const missed = listImages([edited]).filter(
     (image) =>
       !Object.values(images).includes(image) &&
-      wanted.some((edit) => matchesText(edit, `image: ${image}`)),
+      Object.keys(images).some((name) => namesImage(name, image)),
   );
   if (missed.length === 0) return edited;
   const problem = {
@@ -72,17 +67,51 @@ export function findUnmatchedImages(
   images: ImageMap,
 ): readonly SetUpProblem[] {
   if (sources.some(({ problems }) => problems.length > 0)) return [];
-  const texts = sources.flatMap(({ documents }) => documents.map(({ text }) => text));
+  const written = sources
+    .flatMap(({ documents }) => listAllObjects(documents))
+    .filter((object) => !isOnlyForTests(object))
+    .flatMap(({ spec }) => listImageFields(spec));
   const used = [...new Set(listImages(sources).map(repositoryName))];
   const unrendered = sources.find(({ documents }) => documents.length === 0);
   return Object.keys(images)
-    .filter((name) => !texts.some((text) => matchesText(replaceImage(name, ""), text)))
+    .filter((name) => !written.some((image) => namesImage(name, image)))
     .map((name) => ({
       what: say`no manifest names the image "${name}", so your build would not run`,
       advice:
         unrendered === undefined
           ? say`replace one of these instead: ${abbreviateList(used, 20)}`
           : say`"${unrendered.label}" renders only on a cluster, so set the image in its values, and load it with --load-image`,
+    }));
+}
+
+/** Lists the values of all fields called "image", which a custom resource may have anywhere. */
+function listImageFields(value: unknown): readonly string[] {
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([key, each]) =>
+    key === "image" && typeof each === "string" ? each : listImageFields(each),
+  );
+}
+
+/**
+ * Finds the old release's containers that Kubernetes gives the policy Always by default. It keeps
+ * that policy through the upgrade, so a node would try to pull the team's build.
+ */
+export function findInheritedPulls(
+  old: readonly Rendered[],
+  images: ImageMap,
+): readonly SetUpProblem[] {
+  const pulled = old
+    .flatMap(({ documents }) => listAllObjects(documents).flatMap(listContainers))
+    .flatMap(({ image, imagePullPolicy }) =>
+      typeof image === "string" && imagePullPolicy === undefined && hasMovingTag(image)
+        ? image
+        : [],
+    );
+  return Object.keys(images)
+    .filter((name) => pulled.some((image) => namesImage(name, image)))
+    .map((name) => ({
+      what: say`"${name}" has the tag "latest" and no pull policy, so after the upgrade, nodes would try to pull your build`,
+      advice: say`give the old release a local image too, with replaceOldImages or --from-replace-image`,
     }));
 }
 

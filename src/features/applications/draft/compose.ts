@@ -50,7 +50,14 @@ function readEnvironment(service: unknown): ReadonlyMap<string, string> {
   });
   return new Map(
     [...listed, ...entriesAt(service, "environment")].flatMap(([name, value]) =>
-      value === null ? [] : [[name, fillIn(String(value), TEST_PASSWORD)]],
+      value === null
+        ? []
+        : [
+            [
+              name,
+              fillIn(typeof value === "string" ? value : JSON.stringify(value), TEST_PASSWORD),
+            ],
+          ],
     ),
   );
 }

@@ -39,6 +39,9 @@ const ENGINES = {
 /** These images take the same variables as the official ones. */
 const COMPATIBLE = /(?:^|\/)(?:postgres|postgis|pgvector|timescaledb|mysql|mariadb|redis|valkey)$/;
 
+/** MySQL 5 reserves memory for each file that it may open, and kind sets no limit. */
+const OLD_MYSQL_COMMAND = ["sh", "-c", "ulimit -n 65536; exec docker-entrypoint.sh mysqld"];
+
 export function draftDatabases(
   settings: readonly DatabaseSetting[],
   around: Surroundings,
@@ -77,11 +80,10 @@ function draftDatabase(
       addresses.find(({ database }) => database)?.database ??
       (engine === "redis" ? "0" : "app"),
   };
-  const hints = listHints(repository);
   const values = new Map(
     settings.map(({ name: variable, part }) => [
       variable,
-      part === "url" ? writeUrl(engine, login, variable, hints.get(variable) ?? "") : login[part],
+      part === "url" ? writeUrl(engine, login, variable, repository) : login[part],
     ]),
   );
   const needing = locating.filter(
@@ -90,10 +92,12 @@ function draftDatabase(
   );
   if (needing.length === 0) return { objects: [], guesses: [], values };
   const variables = [...new Set(needing.map((each) => each.name))].join(", ");
+  const chosen = findComposeImage(engine, repository) ?? image;
   const server = {
     name,
     namespace,
-    image: findComposeImage(engine, repository) ?? image,
+    image: chosen,
+    ...(/(?:^|\/)mysql:5/.test(chosen) && { command: OLD_MYSQL_COMMAND }),
     ...configure(engine, login),
     port,
     aliasPorts: [Number(login.port) || port, ...outside.flatMap((each) => each.port ?? [])],
@@ -134,20 +138,26 @@ function configure(engine: Engine, { user, password, database }: Login) {
   }
 }
 
-/** `hint` is the variable's value on a developer's machine, whose scheme may name a driver. */
+/** Follows the variable's value on a developer's machine, whose scheme may name a driver. */
 function writeUrl(
   engine: Engine,
   { host, port, user, password, database }: Login,
   variable: string,
-  hint: string,
+  repository: Repository,
 ): string {
+  const hint = listHints(repository).get(variable) ?? "";
   const isJdbc = /JDBC|DATASOURCE/i.test(variable) && engine !== "redis";
   const scheme =
     readScheme(hint)?.replace("rediss", "redis") ??
     `${isJdbc ? "jdbc:" : ""}${ENGINES[engine].scheme}`;
   const place = `${host}:${port}/${database}`;
   if (scheme.startsWith("jdbc:")) return `${scheme}://${place}?user=${user}&password=${password}`;
-  return password === "" ? `${scheme}://${place}` : `${scheme}://${user}:${password}@${place}`;
+  if (password === "") return `${scheme}://${place}`;
+  // Go's lib/pq demands TLS by default, but other drivers reject this parameter.
+  const needsPlainText =
+    engine === "postgres" &&
+    (hint.includes("sslmode=") || repository.dependencies.includes("/lib/pq"));
+  return `${scheme}://${user}:${password}@${place}${needsPlainText ? "?sslmode=disable" : ""}`;
 }
 
 function findComposeImage(engine: Engine, { compose }: Repository): string | undefined {

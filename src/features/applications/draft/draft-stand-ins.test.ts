@@ -102,6 +102,11 @@ test.each([
     {},
     "jdbc:postgresql://stand-in-postgres.shop:5432/app?user=app&password=firedrill-test",
   ],
+  [
+    "DATABASE_URL",
+    { dependencies: "github.com/lib/pq v1" },
+    expect.stringMatching(/\?sslmode=disable$/),
+  ],
   ["REDIS_URL", {}, "redis://stand-in-redis.shop:6379/0"],
   ["MONGO_DB_HOST", {}, "stand-in.invalid"],
 ])("%s with %j becomes %s", (name, repository, value) => {

@@ -4,6 +4,7 @@ import type { Text } from "../../../text/say.ts";
 import { listEntries, listPods } from "../deploy/missing/manifests.ts";
 import type { SetUpProblem } from "../deploy/problems.ts";
 import type { Rendered } from "../deploy/render.ts";
+import { isOnlyForTests } from "../deploy/test-hooks.ts";
 import { draftComposeServers } from "./compose-servers.ts";
 import { listDatabaseSettings } from "./database-settings.ts";
 import { draftDatabases } from "./databases.ts";
@@ -27,9 +28,7 @@ const HEADER = writeComment(
 export function draftStandIns(sources: readonly Rendered[], repository: Repository): StandIns {
   const entries = listEntries(sources);
   // An upgrade's hooks need their Secrets too, but a chart's tests run only on request.
-  const pods = listPods(entries).filter(
-    ({ object }) => !/^test/.test(object.metadata.annotations?.["helm.sh/hook"] ?? ""),
-  );
+  const pods = listPods(entries).filter(({ object }) => !isOnlyForTests(object));
   const gaps = listOpenGaps(
     entries,
     pods.map((pod) => ({ ...pod, isInstalled: true })),

@@ -28,7 +28,7 @@ export function guessImages(
   const names = [
     ...new Set(images.map((image) => (image === SCAFFOLD ? image : repositoryName(image)))),
   ].filter((name) => name === SCAFFOLD || (name !== "" && !isPublished(name)));
-  const [main] = dockerfiles.filter((file) => !/dev|test|local/i.test(file));
+  const main = dockerfiles.find((file) => !/dev|test|local/i.test(file));
   return names.map((name) => {
     const words = listWords(name === SCAFFOLD ? project : basename(name));
     const own = dockerfiles.find((file) => {

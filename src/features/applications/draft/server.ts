@@ -1,7 +1,7 @@
 // Drafts the Deployment and the Service of a server that stands in for one outside the release.
 
 import { isHostName } from "../../../core/application/allowed-host.ts";
-import { type Entry } from "../deploy/missing/manifests.ts";
+import type { Entry } from "../deploy/missing/manifests.ts";
 import { HOSTS_ANNOTATION } from "../deploy/stand-ins.ts";
 import type { DraftedObject } from "./part.ts";
 

@@ -9,6 +9,7 @@ export const TEST_PASSWORD = "firedrill-test";
 const GUESSES: readonly (readonly [RegExp, string])[] = [
   [/SENTRY|APPLICATIONINSIGHTS|NEW_?RELIC|HONEYBADGER|ROLLBAR/, ""],
   [/(?:PASSWORD|PASS|PASSWD|PWD)$/, TEST_PASSWORD],
+  [/SSL_?MODE$/, "disable"],
   [/PORT$/, "8080"],
   [/(?:URL|URI|ENDPOINT|ISSUER|ORIGINS?|WEBHOOK)$/, "http://stand-in.invalid"],
   [/(?:HOST|HOSTNAME|DOMAIN|SERVER)S?$/, "stand-in.invalid"],

@@ -84,6 +84,18 @@ describe("evictions", () => {
     });
   });
 
+  test("a pod that asks not to be evicted is spared", async () => {
+    const { hit, summary } = await run(EVICTION, {
+      before: ({ world }) => {
+        const { kube } = world.cluster();
+        const annotations = { "karpenter.sh/do-not-disrupt": "true" };
+        for (const pod of kube.all<Pod>("pods"))
+          kube.put("pods", { ...pod, metadata: { ...pod.metadata, annotations } });
+      },
+    });
+    expect([hit, summary]).toEqual([[], expect.stringContaining("asks not to evict it")]);
+  });
+
   test("a selection of fragile workloads alone is refused", async () => {
     const { hit, summary } = await run(EVICTION, {
       set: { workloads: "all,-web" },

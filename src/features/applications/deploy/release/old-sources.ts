@@ -6,6 +6,7 @@ import { messageText, say } from "../../../../text/say.ts";
 import { type PreparedSources, type PrepareOptions, prepareSources } from "../prepare.ts";
 import { blameOldRelease, type SetUpProblem } from "../problems.ts";
 import { type Rendered, resolveSource } from "../render.ts";
+import { findInheritedPulls } from "../replace-images.ts";
 
 /**
  * Renders and checks all sources of the old release, including those that it shares with `next`.
@@ -43,6 +44,9 @@ export async function prepareOldSources(
   const known = new Set(next.problems.map(({ what }) => messageText(what)));
   const problems = [
     ...old.problems.filter(({ what }) => !known.has(messageText(what))).map(blameOldRelease),
+    ...findInheritedPulls(old.sources.slice(-upgradeFrom.length), spec.replaceImages ?? {}).map(
+      blameOldRelease,
+    ),
     ...old.sources.flatMap((source, index) => checkPair(source, next.sources[index] ?? source)),
   ];
   const told = new Set(next.warnings.map(({ what }) => messageText(what)));

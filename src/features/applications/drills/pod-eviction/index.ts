@@ -109,6 +109,8 @@ function explainUnfinished(
       ...unproved(say`the cluster refused to evict a pod of ${workload}: ${message}`),
       failed: true,
     };
+  if (status === "shrunk")
+    return unproved(say`${workload} has only one replica now, so the evictions stopped`);
   if (status === "slow")
     return unproved(
       say`the evictions of ${workload} did not finish in time; raise the step's timeout or podTimeout`,

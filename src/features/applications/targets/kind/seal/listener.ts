@@ -28,9 +28,9 @@ export async function startListener(
 ): Promise<Listener> {
   const name = `firedrill-listener-${randomHex(4)}`;
   const remove = async (): Promise<void> =>
-    void (await bestEffort(
+    await bestEffort(
       docker(["rm", "--force", "--volumes", name], {}, new AbortController().signal),
-    ));
+    );
   const awaitWords = async (words: readonly string[]): Promise<readonly string[]> => {
     const untilMs = monoMs() + WAIT_MS;
     return await pollAtLeastOnce(
