@@ -52,6 +52,7 @@ export const STABILITY: readonly Area[] = [
       { what: "RKE2", short: "RKE2", ranOn: "a simulated node that follows the source of 1.36", distributions: ["RKE2"], help: CLUSTER_COMMANDS },
       { what: "other distributions and managed services", ranOn: "nothing", distributions: ["Talos", "k0s", "kOps", "MicroK8s", "ACK", "CCE", "DOKS", "IKS", "Kapsule", "LKE", "OKE", "TKE"] },
       { what: "k3s with SQLite or an external database", ranOn: "k3s with embedded etcd" },
+      { what: "the seal and stand-ins on kind's published nodes and the databases' official images", ranOn: "rebuilt nodes with kube-router 2.1 and kind's provisioner, and Debian's PostgreSQL under the official image's name" },
       { what: "kind's Envoy load balancer", ranOn: "the load balancer of kind 0.30.0" },
     ],
   },

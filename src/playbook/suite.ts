@@ -11,7 +11,7 @@ import { type Finding, sortProblems } from "./problem.ts";
 import { id, text } from "./schema/fields.ts";
 import { API_V1, API_VERSION } from "./schema/schema.ts";
 import { target } from "./schema/target.ts";
-import { toTargetSpec } from "./target-spec.ts";
+import { toTargetSpec } from "./schema/target-spec.ts";
 import { readTree } from "./tree.ts";
 
 const entryShape = z.strictObject({

@@ -10,6 +10,11 @@ import { missingPrograms, needs } from "../support/needs.ts";
 const DATABASE = `${LAB_NAME}-real-database`;
 const [NODE, TARGET] = [`${LAB_NAME}-worker`, `kind:${LAB_NAME}`];
 const PULLED = "localhost:5001/notes:pulled";
+const SEALED_SUITE = `apiVersion: firedrill.dev/v2
+kind: Suite
+metadata: { name: sealed, title: Sealed }
+spec: { target: { type: kind, sealed: true }, playbooks: [application/rolling-restart] }
+`;
 const env = { FIREDRILL_KIND_IMAGE: image ?? "" };
 
 const run = (program: string, ...args: readonly string[]) =>
@@ -168,10 +173,12 @@ describe(
         expect(open.code, open.stderr).toBe(0);
         expect(open.stderr).toContain("add --sealed");
         expect(listTables()).toEqual(expect.arrayContaining(["open_address", "open_host_address"]));
-        expect(await up(cli, file, "--sealed")).toMatchObject({
-          code: 5,
-          stderr: expect.stringContaining("was created without a seal"),
-        });
+        const refusal = { code: 5, stderr: expect.stringContaining("was created without a seal") };
+        expect(await up(cli, file, "--sealed")).toMatchObject(refusal);
+        const suite = cli.file("suite.yaml", SEALED_SUITE);
+        expect(await cli.run(["run", "--target", TARGET, "--deploy", file, suite])).toMatchObject(
+          refusal,
+        );
       } finally {
         await cli.run(["down", "--all", "--force"]);
       }

@@ -16,7 +16,10 @@ export const runObservers: readonly ObserveRun[] = [
   observeWatched,
   observeFailures,
   observeStores,
-  observeSurroundings,
+  (options) =>
+    observeSurroundings(options, async (...args) =>
+      (await import("../targets/kind/seal/seal.ts")).listBlocked(...args),
+    ),
   // Last, so that no other observer sees what a check does to the cluster.
   observeTeamChecks,
 ];

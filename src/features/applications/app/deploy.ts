@@ -49,7 +49,12 @@ async function deployToNamed(
     requireNoRun(io, target);
     const host = createTargetHost(io, onProgress);
     const { maker } = requireType(target);
-    return (await maker?.deploy?.(host, target.name, deploy, io.interrupted)) ?? null;
+    // A team that sealed its suite must not get an open cluster by naming one.
+    const [seal] = playbooks.flatMap((each) =>
+      each.target?.type === "kind" ? (each.target.deploy?.seal ?? []) : [],
+    );
+    const spec = { ...(seal && { seal }), ...deploy };
+    return (await maker?.deploy?.(host, target.name, spec, io.interrupted)) ?? null;
   }
   if (playbooks.some((each) => each.target?.type === "kind" && deploysAnything(each.target.deploy)))
     onProgress(

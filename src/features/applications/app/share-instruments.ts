@@ -19,16 +19,7 @@ export async function shareInstruments(
   const probed = probing ?? { target, options: {} };
   const stores = await shareStores(probed.target, playbooks, probed);
   if (stores !== null) stack.use(stores);
-  const { type, name, kube } = target;
-  const adapters = {
-    ...probing?.options.adapters,
-    ...stores?.options.adapters,
-    ...(type === "kind" &&
-      kube !== null && {
-        listBlocked: async (signal: AbortSignal) =>
-          (await import("../targets/kind/seal/seal.ts")).listBlocked(kube, name, signal),
-      }),
-  };
+  const adapters = { ...probing?.options.adapters, ...stores?.options.adapters };
   const last = stores ?? probed;
   return {
     target: last.target,

@@ -2,20 +2,24 @@
 // calls that the seal blocked, and the network policies that Firedrill's requests went around.
 
 import type { Deployed } from "../../../core/application/deploy.ts";
-import type { ObserveRun } from "../../../runner/run/observer.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { RunObserver } from "../../../runner/run/observer.ts";
+import type { RunOptions } from "../../../runner/run-options.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import type { SurroundingsChecked } from "../core/surroundings.ts";
 import { listOpenedPolicies } from "../deploy/admit-probes.ts";
 
-declare module "../../../runner/adapters.ts" {
-  interface Adapters {
-    readonly listBlocked?: (signal: AbortSignal) => Promise<readonly string[]>;
-  }
-}
+type ListBlocked = (
+  kube: KubeClient,
+  cluster: string,
+  signal: AbortSignal,
+) => Promise<readonly string[]>;
 
-export const observeSurroundings: ObserveRun = ({ target: { kube }, adapters }) => {
-  if (kube === null || adapters?.listBlocked === undefined) return undefined;
-  const { listBlocked } = adapters;
+export function observeSurroundings(
+  { target: { type: targetType, name, kube } }: RunOptions,
+  listBlocked: ListBlocked,
+): RunObserver | undefined {
+  if (targetType !== "kind" || kube === null) return undefined;
   let deployed: Deployed | undefined;
   return {
     onEvent: ({ type, data }) => {
@@ -25,7 +29,7 @@ export const observeSurroundings: ObserveRun = ({ target: { kube }, adapters }) 
       beforeVerdict: async (signal) => {
         if (deployed === undefined || signal.aborted) return;
         const [blocked, policies] = await Promise.all([
-          deployed.seal && orUnknown(listBlocked(signal)),
+          deployed.seal && orUnknown(listBlocked(kube, name, signal)),
           orUnknown(listOpenedPolicies(kube, signal)),
         ]);
         const data: SurroundingsChecked = {
@@ -37,4 +41,4 @@ export const observeSurroundings: ObserveRun = ({ target: { kube }, adapters }) 
       },
     }),
   };
-};
+}

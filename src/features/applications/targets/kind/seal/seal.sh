@@ -31,6 +31,7 @@ table inet firedrill_seal {
     ip daddr 127.0.0.11 meta skgid __GROUP__ accept
     ip daddr 127.0.0.11 jump lookups
     oifname "eth*" meta skgid __GROUP__ accept
+    # Docker's resolver asks its upstream servers from here, as root.
     oifname "eth*" meta skuid 0 th dport @pulling accept
     oifname "eth*" jump leaving
   }

@@ -201,7 +201,11 @@ export async function listBlocked(
     ),
   ]);
   const names = readBlockedNames(logs.map((log) => log?.body).join("\n"));
-  return [...new Set([...names, ...addresses.flatMap((lines) => lines?.match(/.+/g) ?? [])])];
+  // Docker's own resolver is blocked too, when it asks its upstream servers for a stopped node.
+  const calls = addresses
+    .flatMap((lines) => lines?.match(/.+/g) ?? [])
+    .filter((each) => !each.endsWith(":53"));
+  return [...new Set([...names, ...calls])];
 }
 
 async function call(

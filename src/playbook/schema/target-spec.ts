@@ -1,8 +1,8 @@
 // Turns the `spec.target` of a playbook or a suite into the spec of the target to create.
 import type { z } from "zod";
-import type { LocalKubernetesSpec, TargetSpec } from "../core/playbook.ts";
-import { toDeploySpec } from "./schema/deploy.ts";
-import type { target } from "./schema/target.ts";
+import type { LocalKubernetesSpec, TargetSpec } from "../../core/playbook.ts";
+import { toDeploySpec } from "./deploy.ts";
+import type { target } from "./target.ts";
 
 type TargetShape = z.output<typeof target>;
 
