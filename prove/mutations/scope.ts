@@ -40,6 +40,7 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
     "src/core/step-kinds.ts",
     "src/drills/change/{index,removals}.ts",
     "src/app/target/target-spec.ts",
+    "src/core/{application/fragile,kube/confine}.ts",
     "src/runner/plan/digest.ts",
     "src/features/applications/app/{upgrade-order,validate-stores}.ts",
     "src/features/applications/deploy/release/{call,plan-stages}.ts",
@@ -66,5 +67,8 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
     "src/features/runbooks/runner/{follow,runbook-step,health}.ts",
     "src/features/runbooks/measure/{facts,fold,credit}.ts",
   ],
-  seal: ["src/features/rebuild/new-nodes/{seal,spares}.ts"],
+  seal: [
+    "src/features/rebuild/new-nodes/{seal,spares}.ts",
+    "src/features/applications/targets/kind/seal/rules.ts",
+  ],
 };
