@@ -134,6 +134,17 @@ export const CLAIMS: readonly Claim[] = [
       "Operators, volumes bound to a node, and Ingress controllers other than Traefik and Skipper are not covered.",
   },
   {
+    title: "A team's own deployment gets a verdict",
+    results: { "": "drafts" },
+    summarize: (figures) => figures.join("; "),
+    how:
+      "A blind trial built six teams' applications from their source, and followed only the docs. A client of its own checked each verdict. " +
+      "The goal is four of six. These are its first scores, and are model-labelled.",
+    limits:
+      "All six failed a drill, so this says little about false passes; three were then repaired, and passed the restart. The minutes leave out reading the drafts and editing them. " +
+      "ltd-keeper stayed within 15 lines only by naming its hosts and running `init` again. No case had MySQL or an ingress controller, or asked a page that reads its database.",
+  },
+  {
     title: "The upgrade drill agrees with a client",
     results: { "": "upgrades" },
     summarize: (figures) => figures.join("; "),

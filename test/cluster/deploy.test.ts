@@ -186,7 +186,9 @@ describe("init --deploy", needs((await whyNoKind()) ?? missingPrograms("helm", "
     write(cli, { ".env": "DATABASE_URL=postgres://a:hunter2@db.acme.test/a\n" });
     const first = await init(cli, "--replace-image", "registry.acme.test/notes=never:built");
     expect(first.code, first.stderr).toBe(0);
-    expect(first.stdout).not.toContain("Still to do");
+    expect(first.stdout).toMatch(
+      /Still to do:\n.*call telemetry.acme.test, which the seal[^\n]*\n\n/,
+    );
     const ran = await cli.run(["run", "firedrill/suite.yaml"], { cwd: cli.dir });
     expect(ran.stderr).toContain('has 1 problem, so no drill was run: "never:built" is neither');
     expect(ran.code).toBe(2);

@@ -36,7 +36,7 @@ describe(
       expect(notChecked).toContainEqual({ kind: "policy", names: ["shop/only-prometheus"] });
       expect(notChecked).toContainEqual({
         kind: "stand-in",
-        names: expect.arrayContaining(["shop/stand-in-postgres"]),
+        names: expect.arrayContaining(["shop/postgres"]),
       });
       expect(
         workloads?.find(({ name }) => name === "shop/stand-in-postgres")?.writes,

@@ -68,6 +68,7 @@ export function readTraits(
     ...readPreStop(container),
     gracePeriodS: pod?.spec?.terminationGracePeriodSeconds ?? DEFAULT_GRACE_S,
     rolloutStopsAll: controller !== undefined && rolloutStopsAll(controller, replicas),
+    ...(controller && surgesExplicitly(controller) && { surges: true }),
     placement: readPlacement(controller?.object),
     budgets: own.map((budget) => ({
       name: budget.metadata.name,
@@ -110,6 +111,11 @@ function rolloutStopsAll({ kind, object }: FoundWorkload, replicas: number): boo
       : Math.floor((Number.parseInt(maxUnavailable, 10) * replicas) / 100);
   const cannotSurge = [0, "0%"].includes(rollingUpdate?.maxSurge ?? "25%");
   return type === "Recreate" || Math.max(unavailable, cannotSurge ? 1 : 0) >= replicas;
+}
+
+/** Whether a Deployment's strategy says in so many words that an extra pod may run. */
+function surgesExplicitly({ object }: FoundWorkload): boolean {
+  return ![undefined, 0, "0%"].includes(object.spec?.strategy?.rollingUpdate?.maxSurge);
 }
 
 function readPlacement(workload: Workload | undefined): WorkloadTraits["placement"] {

@@ -32,6 +32,8 @@ export interface WorkloadTraits {
   readonly preStopS?: number;
   readonly gracePeriodS: number;
   readonly rolloutStopsAll: boolean;
+  /** Its strategy sets a `maxSurge`, so two of its pods may run at once. */
+  readonly surges?: true;
   /** The rule that pulls its pods together, or else whether one keeps them apart. */
   readonly placement: "nodeName" | "nodeSelector" | "podAffinity" | "spread" | "any";
   readonly budgets: readonly {

@@ -172,6 +172,11 @@ test.each<[string, Some<RunStarted>, string[], Collected["guards"]?]>([
     ["run p.yaml t.yaml"],
   ],
   [
+    "a suite's kept cluster",
+    { target: { ...REAL, disposable: true }, ...started({ suite: "suite.yaml" }) },
+    ["run suite.yaml"],
+  ],
+  [
     "a disposable cluster",
     { target: { ...REAL, disposable: true } },
     ["run --target profile:prod p.yaml"],

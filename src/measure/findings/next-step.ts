@@ -195,7 +195,7 @@ function listCommands(
     ...flags,
     ...Object.entries(set).map(([name, value]) => ["set", `${name}=${value}`] as const),
   ];
-  if (suite !== undefined && throwAway) return [line("run", all, suite)];
+  if (suite !== undefined && (disposable || throwAway)) return [line("run", all, suite)];
   if (targetFrom !== undefined) return [line("run", all, playbook, targetFrom)];
   if (disposable || throwAway) return [line("run", all, playbook)];
   const needsApproval = guards.some(({ guard }) => guard === "approval");

@@ -62,7 +62,11 @@ export async function draftApplication(
   const mapping: ImageMap =
     spec.replaceImages ??
     Object.fromEntries(images.flatMap(({ name, build }) => (build ? [[name, build.tag]] : [])));
-  const unmapped = images.flatMap(({ name, build }) => (build ? [] : name));
+  // Without any guess, the team's image must be among those that look published.
+  const unmapped =
+    isGuessed && images.length === 0
+      ? listImages(sources.slice(-1))
+      : images.flatMap(({ name, build }) => (build ? [] : name));
   const standIns = draftStandIns(sources, repository);
   const labels = listWantedLabels(listPods(listEntries(sources)));
   const kindConfig = labels.length > 0 ? writeKindConfig(labels) : "";

@@ -96,6 +96,15 @@ test.each([
 });
 
 test.each([
+  [1, true],
+  ["0%", undefined],
+  [undefined, undefined],
+])("maxSurge %s allows a second pod: %s", (maxSurge, surges) => {
+  const strategy = { rollingUpdate: { maxSurge } };
+  expect(readTraits(workload("web", ["a"], { strategy }), []).surges).toBe(surges);
+});
+
+test.each([
   [{ minAvailable: 2 }, true],
   [{ minAvailable: "51%" }, true],
   [{ minAvailable: "50%" }, false],

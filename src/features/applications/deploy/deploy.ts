@@ -12,7 +12,7 @@ import { bestEffort } from "../../../util/attempt.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { isCustomResource, listContainers, type ManifestObject } from "./documents.ts";
 import { isSameImage } from "./image-name.ts";
-import { installSource } from "./install.ts";
+import { installSource, reserveNamespaces } from "./install.ts";
 import type { Waiting } from "./readiness.ts";
 import type { Rendered } from "./render.ts";
 import { createMask, digestObjects, findManifestSecrets } from "./secrets.ts";
@@ -48,6 +48,9 @@ export async function deploySources(
   };
   const records: DeployedSource[] = [];
   const installed: ManifestObject[] = [];
+  if (sources.some(({ isStandIn }) => isStandIn))
+    for (const chart of sources.filter(({ type }) => type === "chart"))
+      await reserveNamespaces(chart, context.kube, signal);
   for (const source of sources) {
     context.onProgress(say`deploying ${source.label}`);
     const objects = await installWatched(source, context, signal);

@@ -1,5 +1,6 @@
 // Installs one chart or set of manifests through the real helm or kubectl.
 import type { KubeClient } from "../../../core/kube/client.ts";
+import type { KubeMeta } from "../../../core/kube/objects.ts";
 import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { isWebhookUnreachable } from "../../../core/kube/webhook-errors.ts";
 import { say } from "../../../text/say.ts";
@@ -83,11 +84,37 @@ export async function createNamespaces(
   signal: AbortSignal,
 ): Promise<void> {
   const used = listAllObjects(documents).flatMap(({ metadata }) => metadata.namespace ?? []);
-  for (const name of new Set([namespace, ...used]))
-    await kube.create("namespaces", { metadata: { name } }, {}, signal).catch((error: unknown) => {
-      // kubectl reports a name that the cluster rejects, with the object that uses it.
-      if (![409, 422].includes(kubeErrorStatus(error)?.code ?? 0)) throw error;
-    });
+  for (const name of new Set([namespace, ...used])) await createNamespace({ name }, kube, signal);
+}
+
+/**
+ * Creates the namespaces that a chart brings, as that chart's own. Stand-ins need them first, and
+ * helm refuses a namespace that it doesn't own.
+ */
+export async function reserveNamespaces(
+  chart: Rendered,
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<void> {
+  const labels = { "app.kubernetes.io/managed-by": "Helm" };
+  const annotations = {
+    "meta.helm.sh/release-name": chart.release ?? "",
+    "meta.helm.sh/release-namespace": chart.namespace,
+  };
+  for (const { kind, metadata } of listAllObjects(chart.documents))
+    if (kind === "Namespace")
+      await createNamespace({ name: metadata.name, labels, annotations }, kube, signal);
+}
+
+async function createNamespace(
+  metadata: KubeMeta,
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<void> {
+  await kube.create("namespaces", { metadata }, {}, signal).catch((error: unknown) => {
+    // kubectl reports a name that the cluster rejects, with the object that uses it.
+    if (![409, 422].includes(kubeErrorStatus(error)?.code ?? 0)) throw error;
+  });
 }
 
 interface KubectlCall {

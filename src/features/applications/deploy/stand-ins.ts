@@ -73,7 +73,7 @@ export function describeStandIns({ documents, namespace }: Rendered): readonly s
     if (isDefinition(object)) return `${textAt(object, "spec", "names", "kind")} controller`;
     if (/Class$|^PersistentVolume$|^Namespace$/.test(kind)) return `${kind} ${metadata.name}`;
     const name = `${metadata.namespace ?? namespace}/${metadata.name}`;
-    return hasPods(object) ? name : `${kind} ${name}`;
+    return hasPods(object) ? name.replace("/stand-in-", "/") : `${kind} ${name}`;
   };
   return objects.toSorted((a, b) => Number(hasPods(b)) - Number(hasPods(a))).map(describe);
 }

@@ -50,6 +50,7 @@ export function draftComposeServers(
     return {
       objects: draftServer(server, comment),
       guesses: [say`the service "${host}" of ${file} (${image}) for ${names}`],
+      hosts: server.hosts,
       values: new Map([
         ...[...hints].filter(([, value]) => logins.has(value)),
         ...users.map(

@@ -14,6 +14,8 @@ import { listHints } from "./variables.ts";
 export interface DraftedServers extends DraftPart {
   /** The values that lead the application to these servers, by the variable's name. */
   readonly values: ReadonlyMap<string, string>;
+  /** The outside names that lead to them. */
+  readonly hosts?: readonly string[];
 }
 
 interface Login {
@@ -39,6 +41,8 @@ const ENGINES = {
 /** These images take the same variables as the official ones. */
 const COMPATIBLE = /(?:^|\/)(?:postgres|postgis|pgvector|timescaledb|mysql|mariadb|redis|valkey)$/;
 
+/** Kubernetes sets such a variable for each Service in the pod's namespace. */
+const SERVICE_LINK = /\$\((\w+)_SERVICE_HOST\)/;
 /** MySQL 5 reserves memory for each file that it may open, and kind sets no limit. */
 const OLD_MYSQL_COMMAND = ["sh", "-c", "ulimit -n 65536; exec docker-entrypoint.sh mysqld"];
 
@@ -66,7 +70,13 @@ function draftDatabase(
     settings.find((each) => each.part === part && /^[\w-]+$/.test(each.value ?? ""))?.value;
   const hasPassword =
     engine !== "redis" || settings.some(({ part, slot }) => part === "password" && slot);
-  const name = `stand-in-${engine}`;
+  const linked = locating.flatMap((each) => {
+    const service = SERVICE_LINK.exec(each.value ?? "")?.[1]
+      ?.toLowerCase()
+      .replaceAll("_", "-");
+    return service !== undefined && isElsewhere(service, entries) ? { ...each, service } : [];
+  });
+  const name = linked[0]?.service ?? `stand-in-${engine}`;
   const login = {
     host: own === undefined ? `${name}.${namespace}` : `${own.name}.${own.namespace}`,
     port: readPlain("port") ?? String(port),
@@ -86,10 +96,17 @@ function draftDatabase(
       part === "url" ? writeUrl(engine, login, variable, repository) : login[part],
     ]),
   );
-  const needing = locating.filter(
-    ({ slot, value = "" }) =>
-      (slot && own === undefined) || outside.some(({ host }) => host === readAddress(value)?.host),
-  );
+  const isSet = locating.some(({ slot, value }) => slot !== undefined || value !== "");
+  const blank = own === undefined && !isSet ? locating : [];
+  const needing = [
+    ...locating.filter(
+      ({ slot, value = "" }) =>
+        (slot && own === undefined) ||
+        outside.some(({ host }) => host === readAddress(value)?.host),
+    ),
+    ...linked,
+    ...blank,
+  ];
   if (needing.length === 0) return { objects: [], guesses: [], values };
   const variables = [...new Set(needing.map((each) => each.name))].join(", ");
   const chosen = findComposeImage(engine, repository) ?? image;
@@ -109,6 +126,11 @@ function draftDatabase(
       `An empty ${title}, guessed from ${variables}. Use the version that you run.`,
     ),
     guesses: [say`an empty ${title} (${server.image}) for ${variables}`],
+    hosts: server.hosts,
+    problems: [...new Set(blank.map((each) => each.name))].map((variable) => ({
+      what: say`${variable} is empty in your manifests`,
+      advice: say`if the application needs it, set it to ${values.get(variable) ?? ""}`,
+    })),
     values,
   };
 }

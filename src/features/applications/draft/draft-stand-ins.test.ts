@@ -124,6 +124,21 @@ test("a host that the manifests fix is taken over, without its password", () => 
   expect(text).not.toContain("hunter2");
 });
 
+test.each([
+  ["DB_HOST", "$(ORDERS_DB_SERVICE_HOST)", "Service orders-db", []],
+  ["DATABASE_URL", "", "Service stand-in-postgres", ["DATABASE_URL is empty in your manifests"]],
+  [
+    "ELASTIC_HOST",
+    "es.acme.test",
+    undefined,
+    [expect.stringContaining("call es.acme.test, which the seal")],
+  ],
+  ["DB_HOST", "db.acme.test", "Service stand-in-postgres", []],
+])("%s=%j gets %s, and leaves %j", (name, value, service, open) => {
+  const drafted = draft([web({ env: [{ name, value }] })]);
+  expect([drafted.names[1], drafted.open]).toEqual([service, open]);
+});
+
 test("a release's own database gets no stand-in", () => {
   const database = object("Service", "db", { spec: { ports: [{ port: 5432 }] } });
   expect(draft([web({ env: [fromSecret("PGHOST")] }), database])).toMatchObject({

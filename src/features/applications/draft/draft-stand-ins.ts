@@ -1,7 +1,9 @@
 // Drafts the stand-ins for all that rendered sources would lack on a new cluster.
 
-import type { Text } from "../../../text/say.ts";
+import { abbreviateList } from "../../../text/lists.ts";
+import { say, type Text } from "../../../text/say.ts";
 import { listEntries, listPods } from "../deploy/missing/manifests.ts";
+import { listOutsideHosts } from "../deploy/missing/outside-hosts.ts";
 import type { SetUpProblem } from "../deploy/problems.ts";
 import type { Rendered } from "../deploy/render.ts";
 import { isOnlyForTests } from "../deploy/test-hooks.ts";
@@ -40,12 +42,17 @@ export function draftStandIns(sources: readonly Rendered[], repository: Reposito
     ...draftDatabases(listDatabaseSettings(variables, repository), around),
   ];
   const wired = new Map(servers.flatMap(({ values }) => [...values]));
-  const kinds = draftKinds(entries);
   const parts: Readonly<Record<string, readonly DraftPart[]>> = {
     "servers.yaml": servers,
     "settings.yaml": [draftObjects(gaps, variables, { wired, hints: listHints(repository) })],
-    "kinds.yaml": [kinds],
+    "kinds.yaml": [draftKinds(entries)],
     "storage.yaml": [draftStorage(entries, pods)],
+  };
+  const answered = new Set(servers.flatMap(({ hosts = [] }) => hosts));
+  const blocked = listOutsideHosts(entries, pods).filter((host) => !answered.has(host));
+  const outside = {
+    what: say`pods are set up to call ${abbreviateList(blocked, 10)}, which the seal will block`,
+    advice: say`add a stand-in for each that the application needs`,
   };
   return {
     files: Object.entries(parts).flatMap(([name, own]) => {
@@ -53,6 +60,9 @@ export function draftStandIns(sources: readonly Rendered[], repository: Reposito
       return objects.length === 0 ? [] : { name, text: `${HEADER}${writeObjects(objects)}` };
     }),
     guesses: Object.values(parts).flatMap((own) => own.flatMap(({ guesses }) => guesses)),
-    problems: kinds.problems,
+    problems: [
+      ...Object.values(parts).flatMap((own) => own.flatMap(({ problems = [] }) => problems)),
+      ...(blocked.length > 0 ? [outside] : []),
+    ],
   };
 }

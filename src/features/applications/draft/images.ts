@@ -12,7 +12,7 @@ export interface ImageGuess {
 }
 
 const PUBLISHED =
-  /(?:^|\/)(?:busybox|alpine|debian|ubuntu|nginx|nginx-unprivileged|httpd|node|python|curl|kubectl|pause|envoy|oauth2-proxy|cloud-sql-proxy|gce-proxy|fluent-bit|pgbouncer|[\w-]*exporter)$|(?:^|\/)(?:bitnami\w*|registry\.k8s\.io)\//;
+  /(?:^|\/)(?:busybox|alpine|debian|ubuntu|nginx|nginx-unprivileged|httpd|node|python|curl|kubectl|pause|envoy|oauth2-proxy|cloud-sql-proxy|gce-proxy|fluent-bit|pgbouncer|[\w-]*exporter)$|(?:^|\/)bitnami\w*\/|^registry\.k8s\.io\/(?:ingress-nginx|sig-storage|git-sync)\//;
 
 /** `helm create` writes this image, and a team's pipeline sets the real one. */
 const SCAFFOLD = "nginx:1.16.0";

@@ -7,7 +7,6 @@ import { groupBy } from "../../../util/group-by.ts";
 import { apiGroup, isDefinition, type ManifestObject } from "../deploy/documents.ts";
 import { needsDefinition } from "../deploy/missing/kinds.ts";
 import { type Entry, textAt } from "../deploy/missing/manifests.ts";
-import type { SetUpProblem } from "../deploy/problems.ts";
 import type { DraftedObject, DraftPart } from "./part.ts";
 
 /** These kinds start none of the application's pods, whatever their fields are called. */
@@ -18,12 +17,7 @@ const WITH_PODS =
 const POD_FIELD =
   /"(?:containers?|image|imageName|replicas|instances|podTemplate|chart|nodeSets|workloadRef)":/;
 
-export interface DraftedKinds extends DraftPart {
-  /** The kinds that got no definition, because they seem to make pods. */
-  readonly problems: readonly SetUpProblem[];
-}
-
-export function draftKinds(entries: readonly Entry[]): DraftedKinds {
+export function draftKinds(entries: readonly Entry[]): DraftPart {
   const objects = entries.map(({ object }) => object);
   const defined = new Set(
     objects

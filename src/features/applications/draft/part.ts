@@ -2,6 +2,7 @@
 
 import { Document, Scalar } from "yaml";
 import type { Text } from "../../../text/say.ts";
+import type { SetUpProblem } from "../deploy/problems.ts";
 
 export interface DraftedObject {
   readonly comment: string;
@@ -12,6 +13,8 @@ export interface DraftedObject {
 export interface DraftPart {
   readonly objects: readonly DraftedObject[];
   readonly guesses: readonly Text[];
+  /** The gaps that the team has to close itself. */
+  readonly problems?: readonly SetUpProblem[];
 }
 
 /** Wraps a value, so that its line is marked. */

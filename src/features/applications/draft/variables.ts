@@ -52,7 +52,8 @@ export function listVariables(
     return typeof value === "string" ? { name, value } : { name };
   };
   const readOne = (variable: unknown, namespace: string): Variable => {
-    const [name = "", value] = [textAt(variable, "name"), textAt(variable, "value")];
+    const name = textAt(variable, "name") ?? "";
+    const value = valueAt(variable, "valueFrom") ? undefined : (textAt(variable, "value") ?? "");
     const [referred] = SOURCES.flatMap(({ kind, one }) => {
       const [object, key] = ["name", "key"].map((field) =>
         textAt(variable, "valueFrom", one, field),

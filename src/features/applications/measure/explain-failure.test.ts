@@ -200,6 +200,12 @@ test("one replica is not simply doubled if an autoscaler or a volume would undo 
   expect(find({ ...ONE, stateSign: "volume" }, "node")).toMatchObject([{ patch: "" }]);
 });
 
+test("a single replica whose strategy allows a second pod is told to add one", () => {
+  const [surging] = find({ ...ONE, rolloutStopsAll: true, surges: true }, "node");
+  expect(surging?.patch).toContain("replicas: 2");
+  expect(find({ ...ONE, rolloutStopsAll: true }, "node")).toMatchObject([{ patch: "" }]);
+});
+
 test("no patch is offered that would not help", () => {
   const pinned = { ...ONE, placement: "nodeSelector", autoscaler: "web" } as const;
   expect(find(pinned, "node")).toMatchObject([{ patch: "" }]);

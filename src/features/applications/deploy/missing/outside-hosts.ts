@@ -23,6 +23,21 @@ export function findOutsideHosts(
   entries: readonly Entry[],
   pods: readonly PodEntry[],
 ): readonly Missing[] {
+  const hosts = listOutsideHosts(entries, pods);
+  if (hosts.length === 0) return [];
+  return [
+    {
+      isCertain: false,
+      what: say`pods are set up to call hosts outside the cluster: ${abbreviateList(hosts, 10)}`,
+      advice: say`they can reach whatever this machine can, so add --sealed, or point them at test servers`,
+    },
+  ];
+}
+
+export function listOutsideHosts(
+  entries: readonly Entry[],
+  pods: readonly PodEntry[],
+): readonly string[] {
   const containers = pods.filter(({ isInstalled }) => isInstalled).flatMap(listPodContainers);
   const imported = new Set(
     containers
@@ -42,14 +57,7 @@ export function findOutsideHosts(
     ...variables.flatMap(([name, value]) => readHost(name, value)),
     ...entries.flatMap(({ object }) => textAt(object, "spec", "externalName") ?? []),
   ].filter((host) => !LOCAL.test(host) && !own.has(host) && !own.has(host.replace(/^[^.]+\./, "")));
-  if (hosts.length === 0) return [];
-  return [
-    {
-      isCertain: false,
-      what: say`pods are set up to call hosts outside the cluster: ${abbreviateList([...new Set(hosts)], 10)}`,
-      advice: say`they can reach whatever this machine can, so add --sealed, or point them at test servers`,
-    },
-  ];
+  return [...new Set(hosts)];
 }
 
 function readHost(name: string, value: unknown): readonly string[] {

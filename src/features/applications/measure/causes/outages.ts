@@ -81,9 +81,10 @@ function findOneReplica({ traits, type }: Failure): Cause | null {
   // A Deployment starts the new pod before it stops the old one.
   const isSurged = type === "restart" && kind === "Deployment";
   if (traits.replicas !== 1 || kind === "DaemonSet" || isSurged) return null;
-  const singleton = traits.rolloutStopsAll
-    ? say`Its rollout strategy suggests that two pods must not run at once.`
-    : null;
+  const singleton =
+    traits.rolloutStopsAll && traits.surges !== true
+      ? say`Its rollout strategy suggests that two pods must not run at once.`
+      : null;
   const objection = describeState(traits) ?? singleton;
   if (objection !== null)
     return {
