@@ -20,7 +20,7 @@ import { type Rendered, renderSource, resolveSource } from "../deploy/render.ts"
 import { findUnmatchedImages, listImages, replaceImages } from "../deploy/replace-images.ts";
 import { draftStandIns, type StandIns } from "../draft/draft-stand-ins.ts";
 import { buildCommand, guessImages } from "../draft/images.ts";
-import { readRepository } from "../draft/repository.ts";
+import { type Repository, readRepository } from "../draft/repository.ts";
 import {
   writeGithubJob,
   writeGitlabJob,
@@ -55,18 +55,7 @@ export async function draftApplication(
   ];
   if (problems.length > 0) throw setUpError("DEPLOY_INVALID", problems, say`nothing was written`);
 
-  const isGuessed = spec.replaceImages === undefined && spec.images.length === 0;
-  const images = isGuessed
-    ? guessImages(listImages(sources.slice(-1)), repository.dockerfiles, basename(root))
-    : [];
-  const mapping: ImageMap =
-    spec.replaceImages ??
-    Object.fromEntries(images.flatMap(({ name, build }) => (build ? [[name, build.tag]] : [])));
-  // Without any guess, the team's image must be among those that look published.
-  const unmapped =
-    isGuessed && images.length === 0
-      ? listImages(sources.slice(-1))
-      : images.flatMap(({ name, build }) => (build ? [] : name));
+  const { isGuessed, mapping, unmapped, builds } = chooseImages(spec, sources, repository, root);
   const standIns = draftStandIns(sources, repository);
   const labels = listWantedLabels(listPods(listEntries(sources)));
   const kindConfig = labels.length > 0 ? writeKindConfig(labels) : "";
@@ -85,9 +74,6 @@ export async function draftApplication(
     isGuessed,
     unmapped,
   });
-  const builds = isGuessed
-    ? images.flatMap(({ build }) => build ?? [])
-    : Object.values(mapping).map((tag) => ({ tag, dockerfile: "Dockerfile" }));
   const job = {
     commands: [...new Set(builds.map((build) => shellWords(buildCommand(build))))],
     suite: `${FOLDER}/suite.yaml`,
@@ -122,6 +108,31 @@ export async function draftApplication(
       ),
     ],
   };
+}
+
+/** Takes the mapping of images from the command line, or else guesses it. */
+function chooseImages(
+  spec: DeploySpec,
+  sources: readonly Rendered[],
+  repository: Repository,
+  root: string,
+) {
+  const isGuessed = spec.replaceImages === undefined && spec.images.length === 0;
+  const images = isGuessed
+    ? guessImages(listImages(sources.slice(-1)), repository.dockerfiles, basename(root))
+    : [];
+  const mapping: ImageMap =
+    spec.replaceImages ??
+    Object.fromEntries(images.flatMap(({ name, build }) => (build ? [[name, build.tag]] : [])));
+  // Without any guess, the team's image must be among those that look published.
+  const unmapped =
+    isGuessed && images.length === 0
+      ? listImages(sources.slice(-1))
+      : images.flatMap(({ name, build }) => (build ? [] : name));
+  const builds = isGuessed
+    ? images.flatMap(({ build }) => build ?? [])
+    : Object.values(mapping).map((tag) => ({ tag, dockerfile: "Dockerfile" }));
+  return { isGuessed, mapping, unmapped, builds };
 }
 
 /** The suite is meant to be committed, and its `set` holds only single values. */

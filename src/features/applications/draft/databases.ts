@@ -7,7 +7,7 @@ import { type Entry, listAt, textAt, valueAt } from "../deploy/missing/manifests
 import { type DatabaseSetting, type Engine, findEngine, readScheme } from "./database-settings.ts";
 import type { DraftPart } from "./part.ts";
 import type { Repository } from "./repository.ts";
-import { draftServer, isElsewhere, readAddress } from "./server.ts";
+import { type Address, draftServer, isElsewhere, readAddress } from "./server.ts";
 import { TEST_PASSWORD } from "./test-values.ts";
 import { listHints } from "./variables.ts";
 
@@ -66,10 +66,6 @@ function draftDatabase(
   const addresses = locating.flatMap(({ value = "" }) => readAddress(value) ?? []);
   const outside = addresses.filter(({ host }) => isElsewhere(host, entries));
   const own = findOwnService(engine, entries);
-  const readPlain = (part: DatabaseSetting["part"]): string | undefined =>
-    settings.find((each) => each.part === part && /^[\w-]+$/.test(each.value ?? ""))?.value;
-  const hasPassword =
-    engine !== "redis" || settings.some(({ part, slot }) => part === "password" && slot);
   const linked = locating.flatMap((each) => {
     const service = SERVICE_LINK.exec(each.value ?? "")?.[1]
       ?.toLowerCase()
@@ -77,19 +73,8 @@ function draftDatabase(
     return service !== undefined && isElsewhere(service, entries) ? { ...each, service } : [];
   });
   const name = linked[0]?.service ?? `stand-in-${engine}`;
-  const login = {
-    host: own === undefined ? `${name}.${namespace}` : `${own.name}.${own.namespace}`,
-    port: readPlain("port") ?? String(port),
-    user:
-      readPlain("user") ??
-      addresses.find(({ user }) => user)?.user ??
-      (engine === "redis" ? "default" : "app"),
-    password: hasPassword ? TEST_PASSWORD : "",
-    database:
-      readPlain("database") ??
-      addresses.find(({ database }) => database)?.database ??
-      (engine === "redis" ? "0" : "app"),
-  };
+  const address = own === undefined ? `${name}.${namespace}` : `${own.name}.${own.namespace}`;
+  const login = chooseLogin(engine, address, settings, addresses);
   const values = new Map(
     settings.map(({ name: variable, part }) => [
       variable,
@@ -132,6 +117,32 @@ function draftDatabase(
       advice: say`if the application needs it, set it to ${values.get(variable) ?? ""}`,
     })),
     values,
+  };
+}
+
+/** Takes the user, database and port from the manifests, where they fix them. */
+function chooseLogin(
+  engine: Engine,
+  host: string,
+  settings: readonly DatabaseSetting[],
+  addresses: readonly Address[],
+): Login {
+  const readPlain = (part: DatabaseSetting["part"]): string | undefined =>
+    settings.find((each) => each.part === part && /^[\w-]+$/.test(each.value ?? ""))?.value;
+  const hasPassword =
+    engine !== "redis" || settings.some(({ part, slot }) => part === "password" && slot);
+  return {
+    host,
+    port: readPlain("port") ?? String(ENGINES[engine].port),
+    user:
+      readPlain("user") ??
+      addresses.find(({ user }) => user)?.user ??
+      (engine === "redis" ? "default" : "app"),
+    password: hasPassword ? TEST_PASSWORD : "",
+    database:
+      readPlain("database") ??
+      addresses.find(({ database }) => database)?.database ??
+      (engine === "redis" ? "0" : "app"),
   };
 }
 
