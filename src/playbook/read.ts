@@ -98,8 +98,7 @@ export async function readPlaybooks(
     // Reading the file reports why its path can't be resolved.
     const real = (await orUnknown(realpath(one.path))) ?? one.path;
     if (open.has(real)) return isListing || namedBy.includes(real) ? "open-suite" : "read";
-    // The same playbook with different values, or on another target, is a separate drill.
-    const key = stableStringify([file, preset?.set ?? null, host?.file ?? null]);
+    const key = identifyDrill(file, preset, host);
     if (!isListing) named.add(file);
     if (seen.has(key)) return "read";
     const read =
@@ -230,6 +229,11 @@ export async function readPlaybooks(
     notes: [...notes],
     variantKeys,
   };
+}
+
+/** The same playbook with different values, or on another target, is a separate drill. */
+function identifyDrill(file: string, preset: Entry["preset"], host: Entry["host"]): string {
+  return stableStringify([file, preset?.set ?? null, host?.file ?? null]);
 }
 
 async function readOne(
