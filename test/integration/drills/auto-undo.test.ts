@@ -118,6 +118,7 @@ test("each drill is auto-undone by the expected mechanism", async () => {
         "etcd-defrag",
         "etcd-leader-move",
         "etcd-snapshot",
+        "pod-eviction",
         "pod-kill",
         "primary-lost",
         "release-change",
