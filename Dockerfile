@@ -1,6 +1,6 @@
 # syntax=docker/dockerfile:1
 # docker buildx build --platform linux/amd64,linux/arm64 --tag REGISTRY/firedrill:VERSION --push .
-ARG NODE_IMAGE=node:24-bookworm-slim
+ARG NODE_IMAGE=node:26-bookworm-slim
 ARG BASE_IMAGE=debian:bookworm-slim
 ARG ETCD_IMAGE=quay.io/coreos/etcd:v3.6.16
 # The newest release of etcd, which reads every snapshot.
@@ -10,7 +10,6 @@ ARG EXTRA_ETCD_IMAGE=quay.io/coreos/etcd:v3.7.4
 FROM --platform=$BUILDPLATFORM ${NODE_IMAGE} AS build
 WORKDIR /src
 COPY package.json package-lock.json ./
-COPY scripts/pinned-node scripts/pinned-node
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
 RUN node scripts/prepare.js && mkdir /firedrill && cp -r bin dist kind-configs playbooks schema LICENSE package.json /firedrill
@@ -24,9 +23,9 @@ COPY scripts/image/tools /tools
 RUN --mount=from=etcd,target=/images/etcd --mount=from=extra-etcd,target=/images/extra /tools /out /images/etcd /images/extra
 
 FROM ${BASE_IMAGE}
-# The libraries are git's. tini reaps the guardians and supervisors that outlive a command.
+# libatomic1 is Node's, and the other libraries are git's. tini reaps the guardians and supervisors that outlive a command.
 RUN apt-get update \
- && apt-get install -y --no-install-recommends ca-certificates libcurl3-gnutls libexpat1 openssh-client tini xz-utils zstd \
+ && apt-get install -y --no-install-recommends ca-certificates libatomic1 libcurl3-gnutls libexpat1 openssh-client tini xz-utils zstd \
  && rm -rf /var/lib/apt/lists/* /var/cache/debconf/* /var/log/* \
  && find / -xdev -perm /6000 -type f -exec chmod a-s {} + \
  && useradd --uid 1000 --home-dir /home/firedrill firedrill \

@@ -90,7 +90,11 @@ runs:
         cd "$GITHUB_ACTION_PATH"
         source=$(find package-lock.json scripts/prepare.js scripts/bundled.js src -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum | cut -c1-16)
         echo "source=$source" >>"$GITHUB_OUTPUT"
+        echo "jobs-node=$(command -v node)" >>"$GITHUB_OUTPUT"
         echo "image=$(printf %s "$NODE_IMAGE" | sha256sum | cut -c1-16)" >>"$GITHUB_OUTPUT"
+    - uses: actions/setup-node@v4
+      with:
+        node-version: 26
     - uses: actions/cache@v4
       with:
         path: ${{ runner.temp }}/firedrill/dist
@@ -233,3 +237,14 @@ runs:
       with:
         name: ${{ inputs.artifact }}
         path: ${{ inputs.reports }}
+
+    # Only its own programs are linked, because its folder may hold others that the job has replaced.
+    - name: Give the job its own Node back
+      if: always() && steps.keys.outputs.jobs-node != ''
+      shell: bash
+      env:
+        JOBS_NODE: ${{ steps.keys.outputs.jobs-node }}
+      run: |
+        mkdir -p "$RUNNER_TEMP/firedrill-jobs-node"
+        [ "$JOBS_NODE" = "$RUNNER_TEMP/firedrill-jobs-node/node" ] || ln -sf "${JOBS_NODE%/*}"/{node,npm,npx} "$RUNNER_TEMP/firedrill-jobs-node"
+        echo "$RUNNER_TEMP/firedrill-jobs-node" >>"$GITHUB_PATH"

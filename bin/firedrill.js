@@ -4,18 +4,15 @@ import { createRequire } from "node:module";
 
 const require = createRequire(import.meta.url);
 
-const [major, minor] = process.versions.node.split(".").map(Number);
-// As `engines` in package.json: with 20.12 the members of a local cluster do not reach one another.
-const runs = major === 20 ? minor >= 19 : major === 22 ? minor >= 12 : major > 22;
-
-if (!runs) {
+// As `engines` in package.json.
+if (Number.parseInt(process.versions.node, 10) < 26) {
   process.stderr.write(
-    `firedrill: Node 20.19, 22.12 or newer is needed, and this is ${process.version} (${process.execPath})\n  next: install a newer Node, or put it first on PATH\n`,
+    `firedrill: Node 26 or newer is needed, and this is ${process.version} (${process.execPath})\n  next: install a newer Node, or put it first on PATH\n`,
   );
   process.exitCode = 2;
 } else if (require("node:fs").existsSync(new URL("../dist/cli/main.cjs", import.meta.url))) {
-  // Node 22 and newer keep compiled code beside the source, under the same permissions. A read-only package goes without.
-  require("node:module").enableCompileCache?.(
+  // Node keeps compiled code beside the source, under the same permissions. A read-only package goes without.
+  require("node:module").enableCompileCache(
     require("node:url").fileURLToPath(new URL("../dist/.compiled", import.meta.url)),
   );
   await require("../dist/cli/main.cjs").main();

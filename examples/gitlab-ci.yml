@@ -15,7 +15,7 @@ include:
 index:
   stage: index
   when: always
-  image: node:24-bookworm-slim
+  image: node:26-bookworm-slim
   script:
     - npm ci
     - npx --no firedrill report merge all reports

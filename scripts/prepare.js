@@ -27,16 +27,27 @@ const fromRoot = (path) => join(root, path);
 
 /**
  * Programs that hold an undo or take measurements are bundled as single files, so they keep running
- * if the package is updated or removed. The CLI loads each command's code on demand.
+ * if the package is updated or removed. The CLI loads each command's code on demand. A program
+ * `inPod` runs on the Node of the probing image, which users have mirrored and may be older.
  */
 const PROGRAMS = [
   { name: "cli/main", sharedWith: ["api/child"], whole: false },
   { name: "api/index", whole: false },
   { name: "probes/worker", whole: true },
-  { name: "probes/client-paths/agent", whole: true },
-  { name: "probes/service/agent", whole: true },
-  { name: "probes/writer/loader", source: "features/databases/probes/writer/loader", whole: true },
-  { name: "probes/writer/agent", source: "features/databases/probes/writer/agent", whole: true },
+  { name: "probes/client-paths/agent", whole: true, inPod: true },
+  { name: "probes/service/agent", whole: true, inPod: true },
+  {
+    name: "probes/writer/loader",
+    source: "features/databases/probes/writer/loader",
+    whole: true,
+    inPod: true,
+  },
+  {
+    name: "probes/writer/agent",
+    source: "features/databases/probes/writer/agent",
+    whole: true,
+    inPod: true,
+  },
   { name: "targets/guardian", whole: true },
   { name: "targets/kind/relay", source: "targets/kind/relay/worker", whole: true },
   { name: "targets/kube/flood", source: "operations/kube/flood/main", whole: true },
@@ -103,30 +114,11 @@ const inlineScripts = {
   },
 };
 
-/**
- * npm leaves out rolldown's binary without a word if npm's own Node is too old for it, even though
- * the pinned Node runs this script. rolldown then advises deleting the lock file.
- */
-async function loadBundler() {
-  try {
-    return await import("rolldown");
-  } catch (error) {
-    const agent = process.env.npm_config_user_agent ?? "";
-    const node = /\bnode\/v?([\d.]+)/.exec(agent)?.[1] ?? process.versions.node;
-    const [major, minor] = node.split(".").map(Number);
-    if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) throw error;
-    process.stderr.write(
-      `firedrill: Node 20.19, 22.12 or newer is needed, and this is v${node}\n  next: install a newer Node from https://nodejs.org, as Ubuntu's own may be too old, and run \`npm ci\` again\n`,
-    );
-    return process.exit(1);
-  }
-}
-
 async function build() {
-  const { rolldown } = await loadBundler();
+  const { rolldown } = await import("rolldown");
   rmSync(fromRoot("dist"), { recursive: true, force: true });
   const modules = new Set();
-  for (const { name, source = name, sharedWith = [], whole } of PROGRAMS) {
+  for (const { name, source = name, sharedWith = [], whole, inPod = false } of PROGRAMS) {
     // A feature's program goes with its folder.
     const feature = /^features\/[^/]+/.exec(source)?.[0];
     if (feature !== undefined && !existsSync(fromRoot(`src/${feature}`))) continue;
@@ -145,7 +137,7 @@ async function build() {
         "cloudflare:sockets",
         ...(whole ? [CLOUD_ADAPTERS] : []),
       ],
-      transform: { target: "node20.19" },
+      transform: { target: inPod ? "node20.19" : "node26" },
       // Only its kubeconfig code is used; the rest would make up most of the package.
       treeshake: { moduleSideEffects: [{ test: /@kubernetes\/client-node/, sideEffects: false }] },
       plugins: [etcdProtocol, inlineScripts],
@@ -231,6 +223,12 @@ function run(file, args, env) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  process.stderr.write(
+    `firedrill: Node 26 or newer is needed, and this is v${process.versions.node}\n  next: install a newer Node from https://nodejs.org, as Ubuntu's own may be too old, and run \`npm ci\` again\n`,
+  );
+  process.exit(1);
+}
 repairGlobalClone();
 if (!existsSync(fromRoot("node_modules/rolldown"))) {
   process.stderr.write(

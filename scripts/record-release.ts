@@ -6,7 +6,7 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync } f
 import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { execa, type Options } from "execa";
-import { create, extract } from "tar";
+import { createSync, extract } from "tar";
 import { globSync } from "tinyglobby";
 import type { RunEvent } from "../src/core/records/event.ts";
 import { wallNow } from "../src/util/clock.ts";
@@ -148,10 +148,10 @@ function writeArchives(): void {
     ...globSync("**", { cwd: ROOT, ignore: ["{package,bucket,home}/**", "*.tgz"] }),
     ...globSync("home/{active/*,locks/*,*/*/*.{json,lock},targets/*/pki/*}", { cwd: ROOT }),
   ];
-  const options = { gzip: true, portable: true, sync: true } as const;
-  create({ ...options, cwd: ROOT, file: join(ARCHIVES, ARCHIVE_NAME) }, stored.toSorted());
+  const options = { gzip: true, portable: true } as const;
+  createSync({ ...options, cwd: ROOT, file: join(ARCHIVES, ARCHIVE_NAME) }, stored.toSorted());
   const bucket = { cwd: join(ROOT, "bucket"), file: join(ARCHIVES, "buckets", ARCHIVE_NAME) };
-  create({ ...options, ...bucket }, ["."]);
+  createSync({ ...options, ...bucket }, ["."]);
 }
 
 function today(): string {

@@ -52,7 +52,7 @@ ${table(
     ...programs,
     ["kind", `[depends on the node image](#node-images); the CI files install ${KIND_VERSION}`],
     ["helm, for `--deploy`", `3 and 4; the GitLab template installs ${HELM_VERSION}`],
-    ["Node", NODE_JS.oldest.map((version) => `${version} and newer`).join(", ")],
+    ["Node", `${NODE_JS.runner} and newer`],
   ],
 )}
 

@@ -71,7 +71,7 @@ spec:
     - |
       docker build --build-arg KIND_VERSION --build-arg DRILL_KUBECTL_VERSION --build-arg DRILL_HELM_VERSION --tag firedrill-ci - <<'DOCKERFILE'
       FROM docker:28-cli AS docker
-      FROM node:24-bookworm
+      FROM node:26-bookworm
       COPY --from=docker /usr/local/bin/docker /usr/local/bin/docker
       ARG KIND_VERSION DRILL_KUBECTL_VERSION DRILL_HELM_VERSION
       WORKDIR /tmp

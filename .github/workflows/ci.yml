@@ -14,7 +14,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - name: Allow the user namespaces that sandboxes need
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

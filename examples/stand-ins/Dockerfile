@@ -1,3 +1,3 @@
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 COPY notes.js /
 ENTRYPOINT ["node", "/notes.js"]

@@ -97,11 +97,10 @@ async function call<Result>(
 /** The same rule as in bin/firedrill.js, which can import nothing before its check. */
 function requireSupportedNode(): void {
   const { node } = process.versions;
-  const [major = 0, minor = 0] = node.split(".").map(Number);
-  if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
+  if (Number.parseInt(node, 10) >= 26) return;
   throw toError({
     code: "USAGE",
-    message: `Node 20.19, 22.12 or newer is needed, and this is ${node}`,
+    message: `Node 26 or newer is needed, and this is ${node}`,
     hint: "install a newer Node",
   });
 }

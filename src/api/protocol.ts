@@ -14,6 +14,4 @@ export interface Failure {
 }
 
 export type Reply =
-  | { readonly event: RunEvent }
-  | { readonly result: unknown }
-  | { readonly failure: Failure };
+  { readonly event: RunEvent } | { readonly result: unknown } | { readonly failure: Failure };

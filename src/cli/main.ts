@@ -23,8 +23,7 @@ type ProcessIo = Omit<Io, "reporter">;
 
 /** Runs the command line of this process and sets its exit code. */
 export async function main(): Promise<void> {
-  // All machines and servers are queried at once under one signal, and Node 20 warns of a leak
-  // above ten listeners.
+  // All machines and servers are queried at once, and Node warns of a leak above ten listeners.
   setMaxListeners(0);
   requireWorkingFolder();
   let outputError: unknown = null;
@@ -175,7 +174,7 @@ function processIo(onOutputError: (error: unknown) => void): ProcessIo {
 function writeOut(text: string, onError: (error: unknown) => void): void {
   const bytes = Buffer.from(text);
   try {
-    for (let done = 0; done < bytes.length; ) done += writeSync(process.stdout.fd, bytes, done);
+    for (let done = 0; done < bytes.length;) done += writeSync(process.stdout.fd, bytes, done);
   } catch (error) {
     onError(error);
   }

@@ -109,8 +109,8 @@ export const STABILITY: readonly Area[] = [
   {
     area: "Your machine",
     stable: [
-      { what: "Linux on x86-64", short: "Debian 12 on x86-64", ranOn: "Debian 12. An ordinary user in the group `docker` ran rehearsals, and five drills on kind 0.33.0 with Node 20.19.0" },
-      { what: "Node", ranOn: "20.19.0, 20.20.2, 22.12.0 and 24.21.0" },
+      { what: "Linux on x86-64", short: "Debian 12 on x86-64", ranOn: "Debian 12. An ordinary user in the group `docker` ran rehearsals, and five drills on kind 0.33.0" },
+      { what: "Node", ranOn: "26.15.1" },
       { what: "Docker 20.10 and newer", short: "Docker on cgroup v1", ranOn: "20.10.24 with cgroup v1" },
     ],
     experimental: [

@@ -9,8 +9,8 @@ export const SUPPORTED = {
   kwok: { oldest: "0.7", usual: "0.7", newest: "0.7" },
 } as const;
 
-/** The first release of each line that runs Firedrill, and the line that CI and the image use. */
-export const NODE_JS = { oldest: ["20.19", "22.12"], usual: "24" } as const;
+/** The oldest Node that runs Firedrill itself, and the oldest that runs its probes in a pod. */
+export const NODE_JS = { runner: "26", probingPod: "20.19" } as const;
 
 /** The release that the Action and the GitLab template install. */
 export const KIND_VERSION = "0.33.0";
@@ -22,7 +22,7 @@ export const HELM_VERSION = "4.2.0";
 export const IMAGES = {
   pause: "registry.k8s.io/pause:3.10",
   busybox: "docker.io/library/busybox:1.37",
-  // Users have mirrored this tag, so it doesn't follow `busybox`.
+  // Users have mirrored these two tags, so they don't follow `busybox` and `NODE_JS`.
   volumeLedger: "docker.io/library/busybox:1.35",
   serviceProbe: "docker.io/library/node:24-bookworm-slim",
 } as const;

@@ -45,7 +45,7 @@ export function generateKey(pasted: string | undefined): NewKey {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const encryption = passphrase === undefined ? {} : { cipher: "aes-256-cbc", passphrase };
   return {
-    privatePem: privateKey.export({ type: "pkcs8", format: "pem", ...encryption }) as string,
+    privatePem: privateKey.export({ type: "pkcs8", format: "pem", ...encryption }),
     publicPem: exportPem(publicKey),
     keyId: computeKeyId(publicKey),
   };
@@ -152,5 +152,5 @@ function computeKeyId(key: KeyObject): string {
 }
 
 function exportPem(key: KeyObject): string {
-  return key.export({ type: "spki", format: "pem" }) as string;
+  return key.export({ type: "spki", format: "pem" });
 }

@@ -158,7 +158,7 @@ function open(
   let full = false;
   const nowMs = (): number => round(monoMs() - start.anchorMs);
   const write = (line: Buffer): void => {
-    for (let done = 0; done < line.length; )
+    for (let done = 0; done < line.length;)
       done += writeSync(handle, line, done, line.length - done, size + done);
   };
   return {

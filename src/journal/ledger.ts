@@ -83,7 +83,7 @@ function writeLine(file: string, offset: number, line: string): void {
     ftruncateSync(handle, offset);
     const bytes = Buffer.from(line);
     try {
-      for (let done = 0; done < bytes.length; ) done += writeSync(handle, bytes, done);
+      for (let done = 0; done < bytes.length;) done += writeSync(handle, bytes, done);
       fsyncSync(handle);
     } catch (error) {
       ftruncateSync(handle, offset);

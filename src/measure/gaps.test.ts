@@ -190,7 +190,7 @@ test("at most 100 gaps are listed, longest first, and all of them are counted", 
   expect(seen.failedMs).toBeGreaterThan(19_000);
 });
 
-test("the strip keeps every failure within 2000 segments", () => {
+test("the strip keeps every failure within 2000 segments", async () => {
   const marks = array(
     constantFrom(SAMPLE.ok, SAMPLE.ok, SAMPLE.ok, SAMPLE.deadline, SAMPLE.notSampled),
     {
@@ -198,7 +198,7 @@ test("the strip keeps every failure within 2000 segments", () => {
       maxLength: 9000,
     },
   );
-  assert(
+  await assert(
     property(marks, (codes) => {
       const collector = collectSeries([row()]);
       collector.add(

@@ -46,8 +46,8 @@ test("all mistakes in one text are reported", () => {
   });
 });
 
-test("a text without an expression is never changed", () => {
-  fc.assert(
+test("a text without an expression is never changed", async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: "binary" }).filter((text) => !text.includes("${{")),
       (text) => {
@@ -57,8 +57,8 @@ test("a text without an expression is never changed", () => {
   );
 });
 
-test("substituted values are inserted literally and never re-expanded", () => {
-  fc.assert(
+test("substituted values are inserted literally and never re-expanded", async () => {
+  await fc.assert(
     fc.property(
       fc.string(),
       fc.string(),
@@ -75,8 +75,8 @@ test("substituted values are inserted literally and never re-expanded", () => {
   );
 });
 
-test("substitute never throws", () => {
-  fc.assert(
+test("substitute never throws", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.constantFrom("${{", "}}", " ", "parameters.", "n", "$", "{", "x")),
       (parts) => {

@@ -2,7 +2,7 @@
 // released, although those have moved since. Otherwise a job that runs control-plane/ would lose
 // its drills.
 import { realpath } from "node:fs/promises";
-import { sep } from "node:path";
+import { matchesGlob, sep } from "node:path";
 import { FORMER_NAMES, releasedName } from "../core/playbook-names.ts";
 import { orUnknown } from "../util/attempt.ts";
 import { shippedNames } from "./shipped.ts";
@@ -26,7 +26,7 @@ export async function resolveFormerPath(path: string, shipped: string): Promise<
   if (root === null) return null;
   const wanted = path.slice(root.length + 1);
   if (NEW_AREA.test(wanted)) return null;
-  const selects = await createMatcher(wanted);
+  const selects = createMatcher(wanted);
   const all = await shippedNames(shipped);
   const matched = all
     .flatMap((name) =>
@@ -44,9 +44,8 @@ export async function resolveFormerPath(path: string, shipped: string): Promise<
   return { root, names, leftOut, isListing: matched[0]?.file !== wanted };
 }
 
-async function createMatcher(wanted: string): Promise<(file: string) => boolean> {
-  // Node 20 prints a warning for path.matchesGlob.
-  if (/[*?[{]/.test(wanted)) return (await import("picomatch")).default(wanted, { posix: true });
+function createMatcher(wanted: string): (file: string) => boolean {
+  if (/[*?[{]/.test(wanted)) return (file) => matchesGlob(file, wanted);
   return (file) => wanted === "" || file === wanted || file.startsWith(`${wanted}/`);
 }
 

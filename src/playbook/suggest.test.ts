@@ -37,8 +37,8 @@ test.each([
   expect(suggestSize(text)).toBe(expected);
 });
 
-test("every suggestion is valid", () => {
-  fc.assert(
+test("every suggestion is valid", async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(fc.string(), fc.stringMatching(/^\d{1,4} ?[a-zA-Z]{0,8} ?\d{0,2} ?[a-z]{0,3}$/)),
       (text) => {
@@ -51,13 +51,13 @@ test("every suggestion is valid", () => {
   );
 });
 
-test("a duration is the sum of its parts, in whatever order", () => {
+test("a duration is the sum of its parts, in whatever order", async () => {
   const unitMs = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
   const part = fc.tuple(
     fc.nat(999),
     fc.constantFrom(...(Object.keys(unitMs) as (keyof typeof unitMs)[])),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { minLength: 1, maxLength: 5 }), (parts) => {
       const text = parts.map(([count, unit]) => `${count}${unit}`).join("");
       expect(parseDuration(text)).toBe(

@@ -14,7 +14,7 @@ let port: number;
 async function listen(): Promise<void> {
   server = createServer();
   server.on("session", (session) => session.on("error", () => undefined));
-  server.on("stream", (stream, headers) => {
+  server.on("stream", (stream: ServerHttp2Stream, headers) => {
     const parts: Buffer[] = [];
     stream.on("error", () => undefined);
     stream.on("data", (part: Buffer) => parts.push(part));

@@ -78,8 +78,8 @@ describe("openLoop", () => {
     expect(sampler.advance(24 + 5 + 21).stall).not.toBeNull();
   });
 
-  it("accounts for every sample exactly once, however the ticks fall", () => {
-    assert(
+  it("accounts for every sample exactly once, however the ticks fall", async () => {
+    await assert(
       property(
         array(integer({ min: 1, max: 300 }), { maxLength: 60 }),
         array(integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 4 }),

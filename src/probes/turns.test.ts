@@ -97,13 +97,13 @@ describe("takeTurns", () => {
     ]);
   });
 
-  test("under any outages, every turn is sampled and no row skips three turns", () => {
+  test("under any outages, every turn is sampled and no row skips three turns", async () => {
     const outage = record({
       row: integer({ min: 0, max: 6 }),
       from: integer({ min: 0, max: 500 }),
       length: integer({ min: 1, max: 200 }),
     });
-    assert(
+    await assert(
       property(
         constantFrom(2, 3, 4, 5, 7),
         constantFrom(1, 2, 3),

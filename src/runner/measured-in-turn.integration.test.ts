@@ -108,8 +108,8 @@ describe("sampled in turn", () => {
     },
   );
 
-  test("an unannounced outage of one or all members is detected, and its bounds contain the true length", () => {
-    assert(
+  test("an unannounced outage of one or all members is detected, and its bounds contain the true length", async () => {
+    await assert(
       property(
         integer({ min: 3000, max: 8000 }),
         integer({ min: 1, max: 1500 }),

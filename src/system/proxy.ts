@@ -45,6 +45,7 @@ export async function agentThrough(
   if (proxy.protocol.startsWith("socks")) {
     const { SocksProxyAgent } = await import("socks-proxy-agent");
     // Let the proxy resolve names, as kubectl does.
+    // oxlint-disable-next-line no-unsafe-class-instance-assignment -- Node takes any agent of its shape.
     return new SocksProxyAgent(proxy.href.replace(/^socks5:/, "socks5h:"), options);
   }
   const { HttpsProxyAgent } = await import("hpagent");

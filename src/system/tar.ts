@@ -1,6 +1,5 @@
 // Writes and reads tar archives. Sole importer of tar.
-import { gzipSync } from "node:zlib";
-import { create, Header, Parser, Pax, type ReadEntry } from "tar";
+import { createSync, entries, WriteEntry } from "tar";
 
 export interface EntryPiece {
   readonly name: string;
@@ -22,29 +21,21 @@ export function beginsLikeTar(head: Buffer): boolean {
 export async function* tarPieces(
   source: AsyncIterable<Buffer> | Iterable<Buffer>,
 ): AsyncGenerator<EntryPiece, void, void> {
-  const ready: EntryPiece[] = [];
-  const onReadEntry = (entry: ReadEntry): void => {
+  for await (const entry of entries(source, { strict: true })) {
     const name = entry.path;
     let head: Buffer | null = Buffer.alloc(0);
-    if (entry.size === 0 && entry.type === "File") ready.push({ name, bytes: head, isFirst: true });
-    entry.on("data", (bytes: Buffer) => {
-      if (head === null) ready.push({ name, bytes, isFirst: false });
+    if (entry.size === 0 && entry.type === "File") yield { name, bytes: head, isFirst: true };
+    for await (const chunk of entry.body) {
+      const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
+      if (head === null) yield { name, bytes, isFirst: false };
       else {
         head = Buffer.concat([head, bytes]);
-        if (head.length < Math.min(BLOCK_BYTES, entry.size)) return;
-        ready.push({ name, bytes: head, isFirst: true });
+        if (head.length < Math.min(BLOCK_BYTES, entry.size)) continue;
+        yield { name, bytes: head, isFirst: true };
         head = null;
       }
-    });
-  };
-  // The parser calls back, and throws, within write() and end().
-  const parser = new Parser({ strict: true, onReadEntry });
-  for await (const piece of source) {
-    parser.write(piece);
-    yield* ready.splice(0);
+    }
   }
-  parser.end();
-  yield* ready;
 }
 
 /**
@@ -60,14 +51,13 @@ export function createTarball(
   },
   names: readonly string[],
 ): void {
-  create(
+  createSync(
     {
       ...options,
-      sync: true,
       portable: true,
       noDirRecurse: true,
       strict: true,
-      gzip: { level: 9, portable: true },
+      gzip: { level: 9 },
     },
     [...names],
   );
@@ -78,23 +68,9 @@ export function createTarball(
  * a disk on its way.
  */
 export function packPrivately(files: ReadonlyMap<string, Buffer>, mtime: Date): Buffer {
-  const blocks = [...files].flatMap(([path, bytes]) => {
-    const block = Buffer.alloc(BLOCK_BYTES);
-    const isLong = new Header({
-      path,
-      mtime,
-      mode: 0o600,
-      size: bytes.length,
-      type: "File",
-      uid: 0,
-      gid: 0,
-    }).encode(block);
-    return [
-      ...(isLong ? [new Pax({ path }).encode()] : []),
-      block,
-      bytes,
-      Buffer.alloc((BLOCK_BYTES - (bytes.length % BLOCK_BYTES)) % BLOCK_BYTES),
-    ];
-  });
-  return gzipSync(Buffer.concat([...blocks, Buffer.alloc(2 * BLOCK_BYTES)]));
+  const owner = { mode: 0o600, uid: 0, gid: 0 };
+  const packed = [...files].map(
+    ([path, bytes]) => new WriteEntry({ path, mtime, ...owner }, bytes),
+  );
+  return Buffer.concat([...createSync({ gzip: true, strict: true }, packed)]);
 }

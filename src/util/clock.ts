@@ -105,7 +105,7 @@ function formatBudget(ms: number): string {
  */
 export function deadline(what: Text, ms: number, parent?: AbortSignal): Deadline {
   const controller = new AbortController();
-  // Node 20 warns of a leak above ten listeners, but many nested deadlines are normal.
+  // A probing pod's older Node warns of a leak above ten listeners, but many nested deadlines are normal.
   setMaxListeners(0, controller.signal);
   let expired = false;
   const timer = currentClock().after(ms, () => {

@@ -3,12 +3,7 @@ import { compareText } from "./compare.ts";
 
 /** Anything that survives JSON.stringify and JSON.parse unchanged. */
 export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [key: string]: Json };
+  null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**
  * JSON with the keys of every object in code-point order, so that equal values have equal bytes.

@@ -1,6 +1,6 @@
 // Threads that exit cooperatively. `worker.terminate()` and process exit can interrupt a thread
-// inside Node's native code, which aborts the entire process. Node 20 does this while its HTTP
-// parser reports a truncated response, as it does for every closed watch.
+// inside Node's native code, which aborts the entire process. That has happened while its HTTP
+// parser reported a truncated response, as it does for every closed watch.
 import { parentPort, Worker, type WorkerOptions } from "node:worker_threads";
 import { deadline } from "./clock.ts";
 import { deferred } from "./deferred.ts";

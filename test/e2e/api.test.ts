@@ -122,9 +122,9 @@ test("a run whose login expires says so, and names its report on this machine", 
 test("an old Node is refused before anything starts", async () => {
   using _old = vi
     .spyOn(process, "versions", "get")
-    .mockReturnValue({ ...process.versions, node: "22.11.0" });
+    .mockReturnValue({ ...process.versions, node: "24.21.0" });
   await expect(api.validate("flag.yaml", here)).rejects.toThrow(
-    "Node 20.19, 22.12 or newer is needed, and this is 22.11.0",
+    "Node 26 or newer is needed, and this is 24.21.0",
   );
 });
 

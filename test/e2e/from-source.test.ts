@@ -26,22 +26,6 @@ function createInstaller(cli: Cli) {
   });
 }
 
-test("a clone builds where the pinned Node has no build", {
-  ...needs(whyNot),
-  timeout: 600_000,
-}, async () => {
-  await using cli = tempCli();
-  const reader = createInstaller(cli);
-  const otherMachine = cli.file(
-    "other-machine.cjs",
-    'if (process.argv[1]?.includes("installArchSpecificPackage")) process.exit(1);',
-  );
-  await reader.shell(`git clone --quiet "${root}" firedrill`);
-  await reader.shell(`cd firedrill && NODE_OPTIONS="--require ${otherMachine}" npm ci`);
-  expect(existsSync(join(cli.dir, "firedrill/node_modules/node"))).toBe(false);
-  expect(await reader.shell("cd firedrill && npx --no firedrill list")).toContain("pod-loss");
-});
-
 test("a clone runs the demo, and installs from its tarball and its git URL", {
   ...needs(whyNot),
   timeout: 1_200_000,

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { chmodSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { extract } from "tar";
+import { extractSync } from "tar";
 import { widenPlaybooks } from "../support/wide-limits.ts";
 
 export default function setup(): (() => void) | undefined {
@@ -16,7 +16,7 @@ export default function setup(): (() => void) | undefined {
   execFileSync(process.execPath, ["scripts/prepare.js"], inCheckout);
   execFileSync("npm", ["pack", "--ignore-scripts", "--pack-destination", dir], inCheckout);
   const [tarball = ""] = readdirSync(dir);
-  extract({ file: join(dir, tarball), cwd: dir, sync: true });
+  extractSync({ file: join(dir, tarball), cwd: dir });
   widenPlaybooks(join(dir, "package"));
   process.env["FIREDRILL_TEST_PACKAGE"] = join(dir, "package");
   return () => rmSync(dir, { recursive: true, force: true });

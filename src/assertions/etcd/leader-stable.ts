@@ -33,7 +33,7 @@ export const etcdLeaderStable = defineAssertion({
         ...recordField("observed", say`no leader is recognized by a quorum of members`),
       };
     let polls = 1;
-    for (let last = first; last.leader === null || monoMs() - startedMs < windowMs; ) {
+    for (let last = first; last.leader === null || monoMs() - startedMs < windowMs;) {
       await sleep(POLL_EVERY_MS, signal);
       last = await target.readState(signal);
       // The members may just have answered too slowly. If there was an election, a later poll shows

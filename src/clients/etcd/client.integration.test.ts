@@ -1,6 +1,11 @@
 // Keepalive behaviour of a member channel. A plain HTTP/2 server is enough, since pings are not
 // part of etcd's API.
-import { createServer, type Http2Server, type ServerHttp2Session } from "node:http2";
+import {
+  createServer,
+  type Http2Server,
+  type ServerHttp2Session,
+  type ServerHttp2Stream,
+} from "node:http2";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { deferred } from "../../util/deferred.ts";
@@ -23,7 +28,7 @@ beforeEach(async () => {
       pings += 1;
     });
   });
-  server.on("stream", (stream) => {
+  server.on("stream", (stream: ServerHttp2Stream) => {
     called.resolve(null);
     stream.on("error", () => undefined);
     if (answering)

@@ -80,7 +80,7 @@ export async function* listPages(
   pageSize: number,
   signal: AbortSignal,
 ): AsyncGenerator<readonly unknown[]> {
-  for (let from = ""; ; ) {
+  for (let from = ""; ;) {
     const next = from === "" ? "" : `&continue=${encodeURIComponent(from)}`;
     const { status, body } = await kube.raw(
       `${path}${path.includes("?") ? "&" : "?"}limit=${pageSize}${next}`,

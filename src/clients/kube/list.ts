@@ -28,7 +28,7 @@ export async function listAll<T extends KubeObject>(
   const { namespace, labelSelector, fieldSelector, server, cached = false } = query;
   const place = { resource, namespace };
   const items: T[] = [];
-  for (let from: string | undefined; ; ) {
+  for (let from: string | undefined; ;) {
     const how = cached ? { resourceVersion: "0" } : { limit: PAGE, continue: from };
     const page = await transport.call<ListBody<T>>(
       {

@@ -368,7 +368,7 @@ describe("proxies", () => {
     const listener = createServer((socket) => {
       socket.once("data", () => {
         socket.write(Buffer.from([5, 0]));
-        socket.once("data", (request) => {
+        socket.once("data", (request: Buffer) => {
           const isName = request[3] === 3;
           asked.push(
             isName

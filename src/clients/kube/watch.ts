@@ -179,7 +179,7 @@ export function openKubeWatch<T extends KubeObject>(
   };
   const run = async (): Promise<void> => {
     const [firstMs, longestMs] = times.backoffMs;
-    for (let backoffMs = firstMs; !signal.aborted; ) {
+    for (let backoffMs = firstMs; !signal.aborted;) {
       const startedMs = monoMs();
       try {
         if (connected === false && version !== null) await confirm(version);

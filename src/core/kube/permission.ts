@@ -26,11 +26,7 @@ export type Impersonated = "users" | "groups";
  * such as "/metrics".
  */
 export type KubeSubject =
-  | KubeResource
-  | Impersonated
-  | `${KubeResource}/${string}`
-  | `${string}.${string}`
-  | `/${string}`;
+  KubeResource | Impersonated | `${KubeResource}/${string}` | `${string}.${string}` | `/${string}`;
 
 export interface Permission {
   readonly verbs: readonly KubeVerb[];

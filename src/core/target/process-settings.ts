@@ -2,12 +2,7 @@
 
 /** "server" is the stored configuration of k3s or RKE2, and "admin" the node's own kubeconfig. */
 export type SettingsRole =
-  | "apiserver"
-  | "controller-manager"
-  | "scheduler"
-  | "etcd"
-  | "server"
-  | "admin";
+  "apiserver" | "controller-manager" | "scheduler" | "etcd" | "server" | "admin";
 
 /**
  * What leaves the node for a flag. All digests are salted.

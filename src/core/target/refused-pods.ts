@@ -38,7 +38,7 @@ export function findCycle(
 ): readonly string[] | null {
   for (const start of refused.keys()) {
     const path: string[] = [start];
-    for (let at = start; ; ) {
+    for (let at = start; ;) {
       const webhook = refused.get(at);
       const next = webhooks.find(({ name }) => name === webhook)?.answeredBy;
       if (webhook === undefined || next === undefined) break;

@@ -265,7 +265,7 @@ describe("merging", () => {
     one = text();
     rmSync(file());
     // Entries are ordered by time, so wait for the next millisecond.
-    for (const ms = Date.now(); Date.now() <= ms; );
+    for (const ms = Date.now(); Date.now() <= ms;);
     attempts("c");
     two = text();
   });

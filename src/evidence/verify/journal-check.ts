@@ -70,7 +70,7 @@ export function checkJournal(bytes: Buffer): JournalCheck {
 
 function chainLines(bytes: Buffer): readonly ChainLine[] {
   const lines: ChainLine[] = [];
-  for (let from = 0; from < bytes.length; ) {
+  for (let from = 0; from < bytes.length;) {
     const end = bytes.indexOf(0x0a, from);
     const to = end < 0 ? bytes.length : end;
     const raw = bytes.subarray(from, to);

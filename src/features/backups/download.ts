@@ -29,7 +29,7 @@ export async function download(
 ): Promise<void> {
   await using handle = await open(file, "wx", 0o600);
   let done = 0;
-  for (let failures = 0; done < sizeBytes; ) {
+  for (let failures = 0; done < sizeBytes;) {
     const before = done;
     try {
       using silence = watchSilence(signal);

@@ -69,7 +69,7 @@ export async function fetchFromVolume(
   using kube = openKube({ ...cluster, servers: [] });
   const inspected = await inspectClaim(kube, place, access, signal);
   const tried = new Set<number>();
-  for (let user = access.asRoot ? 0 : NOBODY; ; ) {
+  for (let user = access.asRoot ? 0 : NOBODY; ;) {
     tried.add(user);
     await using pod = await openReader(
       kube,

@@ -14,8 +14,7 @@ const MAX_BYTES = 256 * 1024;
 const MAX_STEPS = 200;
 
 type Read =
-  | { readonly runbook: Runbook; readonly text: string }
-  | { readonly problems: readonly Problem[] };
+  { readonly runbook: Runbook; readonly text: string } | { readonly problems: readonly Problem[] };
 
 export function readRunbook(path: string, shownAs: string): Read {
   const refuse = (code: string, message: string, hint: string, line = 1): Read => ({

@@ -15,8 +15,7 @@ export const LAYOUTS = { kubeadm, k3s, rke2 } as const;
 
 /** A cluster's layout, as stored in Firedrill's home. */
 export type LayoutChoice =
-  | { readonly name: "kubeadm" }
-  | { readonly name: "k3s" | "rke2"; readonly dataDir: string };
+  { readonly name: "kubeadm" } | { readonly name: "k3s" | "rke2"; readonly dataDir: string };
 
 /** The folder is interpolated into scripts, so it must contain no shell metacharacters. */
 export const PLAIN_FOLDER: RegExp = /^(\/[\w.-]+)+$/;

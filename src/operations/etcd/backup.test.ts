@@ -14,10 +14,6 @@ const never = new AbortController().signal;
 
 const database = databaseFile();
 const snapshot = snapshotBytes(database);
-// Not in the types of Node 20.
-const { zstdCompressSync } = zlib as unknown as {
-  readonly zstdCompressSync: (bytes: Buffer) => Buffer;
-};
 
 function writeBackup(name: string, bytes: Buffer): string {
   const file = join(dir, name);
@@ -38,7 +34,7 @@ const packed: readonly (readonly [name: string, bytes: Buffer, packing: Packing]
   ],
   ["k3s.db", zipBytes({ "etcd-snapshot-1": snapshot }), "zip"],
   ["stored.zip", zipBytes({ "etcd-snapshot-1": snapshot }, { stored: true }), "zip"],
-  ["a.gz", zstdCompressSync(snapshot), "zstd"],
+  ["a.gz", zlib.zstdCompressSync(snapshot), "zstd"],
 ];
 
 test.each(packed)(

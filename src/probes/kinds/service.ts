@@ -126,7 +126,7 @@ export const serviceParams = z.strictObject({
     .regex(/^[^\s"']*$/, { error: "an image is written registry/name:tag, without spaces" })
     .default("")
     .describe(
-      `Image of the probing pod, with Node ${NODE_JS.oldest[0]} or newer. Empty: ${IMAGES.serviceProbe}.`,
+      `Image of the probing pod, with Node ${NODE_JS.probingPod} or newer. Empty: ${IMAGES.serviceProbe}.`,
     ),
   pullSecret: z
     .string()

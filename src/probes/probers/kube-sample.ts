@@ -1,7 +1,6 @@
 // Helpers for all probes of the Kubernetes API: they pick the connection and server for a sample,
 // and enforce its deadline independently of the client.
 
-import { setMaxListeners } from "node:events";
 import { createError, errorText } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube/client.ts";
 import { FRONT, SAMPLE, type SampleCode } from "../../core/probe.ts";
@@ -40,8 +39,6 @@ export function serverOption(endpoint: string): { readonly server?: string } {
 }
 
 const NEVER = new AbortController().signal;
-// Every sample in flight listens to it, and a slow API means many.
-setMaxListeners(0, NEVER);
 
 /**
  * Runs one sample and settles by its deadline, even if its calls don't. Errors become sample codes.

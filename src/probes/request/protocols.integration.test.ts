@@ -62,7 +62,8 @@ test.each([
   [
     "while the server works on it",
     async (socket: Socket) => {
-      await expect.poll(watchCloseRace(), { timeout: 20_000 }).toBe(false);
+      const isRace = watchCloseRace();
+      await expect.poll(() => isRace(), { timeout: 20_000 }).toBe(false);
       socket.destroy();
     },
   ],

@@ -139,7 +139,7 @@ export async function tryRequest(
   maxSilences = MAX_TRIES,
 ): Promise<Trial> {
   let successes: readonly string[] = [];
-  for (let [failures, silences] = [0, 0]; successes.length < SUCCESSES_IN_A_ROW; ) {
+  for (let [failures, silences] = [0, 0]; successes.length < SUCCESSES_IN_A_ROW;) {
     const answer = await tryOnce(link, request, deadlineMs, signal);
     successes = answer.code === SAMPLE.ok ? [...successes, answer.detail] : [];
     silences = answer.code === SAMPLE.deadline ? silences + 1 : 0;

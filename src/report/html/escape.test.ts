@@ -40,8 +40,8 @@ describe("plainText", () => {
     expect(plainText(words)).toBe(words);
   });
 
-  test("never outputs control or invisible characters", () => {
-    assert(
+  test("never outputs control or invisible characters", async () => {
+    await assert(
       property(string({ unit: "binary" }), (text) => {
         expect(unsafeCharacters(plainText(text))).toEqual([]);
       }),

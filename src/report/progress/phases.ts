@@ -16,13 +16,7 @@ import type { ProgressSource } from "./progress-source.ts";
 
 /** A "step" is any that injects no fault, such as a backup's restore, a check or a change. */
 export type PhaseKind =
-  | "start"
-  | "baseline"
-  | "fault"
-  | "step"
-  | "recovery"
-  | "undo"
-  | "verification";
+  "start" | "baseline" | "fault" | "step" | "recovery" | "undo" | "verification";
 
 export interface Phases {
   /** Returns the title of the phase that this event begins, or null. */

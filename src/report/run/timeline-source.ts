@@ -12,14 +12,7 @@ export interface Phase extends Span {
 }
 
 export type MomentKind =
-  | "fault"
-  | "ended"
-  | "effect"
-  | "restored"
-  | "repair"
-  | "repaired"
-  | "leader"
-  | "alarm";
+  "fault" | "ended" | "effect" | "restored" | "repair" | "repaired" | "leader" | "alarm";
 
 export interface Moment {
   readonly atMs: number;

@@ -26,7 +26,7 @@ export function watchDeadlock(
   const [found, ended] = [new AbortController(), new AbortController()];
   const watch = async (): Promise<void> => {
     if (kube === null || baseline === null) return;
-    for (let sightings = 0; ; ) {
+    for (let sightings = 0; ;) {
       await sleep(EVERY_MS, ended.signal);
       const stuck = isDue() ? await orUnknown(findStuck(kube, baseline, ended.signal)) : null;
       sightings = stuck === null ? 0 : sightings + 1;

@@ -1,11 +1,11 @@
 // Unpacks zstd and xz through their own programs, which verify checksums and read every frame. Node
-// 20 has neither, and later ones stop after zstd's first frame.
+// has no xz, and stops after zstd's first frame.
 import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline, type Readable } from "node:stream";
-import * as zlib from "node:zlib";
+import { createZstdDecompress } from "node:zlib";
 import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { outputTail, programFolders, startTool } from "../exec.ts";
@@ -70,7 +70,6 @@ async function* filterThrough(
   }
 }
 
-/** node:zlib has had zstd since 22.15, but we compile against Node 20's types. */
 async function* unpackInNode(
   name: string,
   program: string,
@@ -81,10 +80,8 @@ async function* unpackInNode(
     say`"${name}" is compressed with ${program}, which is not installed on this machine`,
     say`install ${program}, or put it on PATH`,
   );
-  const create = (zlib as { readonly createZstdDecompress?: () => zlib.Gunzip })
-    .createZstdDecompress;
-  if (program !== "zstd" || create === undefined) throw missing;
-  const unpacker = create();
+  if (program !== "zstd") throw missing;
+  const unpacker = createZstdDecompress();
   let inputBytes = 0;
   const input = openInput().on("data", (piece: Buffer | string) => {
     inputBytes += piece.length;

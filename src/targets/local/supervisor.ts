@@ -52,8 +52,8 @@ process.on("unhandledRejection", (reason) =>
 for (const signal of ["SIGTERM", "SIGINT"] as const) process.on(signal, () => stop.abort());
 process.on("SIGHUP", () => undefined);
 
-// Node saves compiled code on exit, but a supervisor is usually killed. Node 20 saves none.
-(module as { flushCompileCache?: () => void }).flushCompileCache?.();
+// Node saves compiled code on exit, but a supervisor is usually killed.
+module.flushCompileCache();
 
 // ETCD_…, KUBE… and KWOK… variables configure the programs, so drop those from the user's shell.
 const env = Object.fromEntries(

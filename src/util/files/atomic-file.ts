@@ -35,7 +35,7 @@ function writePart(file: string, part: string, text: string | Uint8Array, mode: 
   const handle = openSync(part, "w", mode);
   try {
     const bytes = typeof text === "string" ? Buffer.from(text) : text;
-    for (let done = 0; done < bytes.length; ) done += writeSync(handle, bytes, done);
+    for (let done = 0; done < bytes.length;) done += writeSync(handle, bytes, done);
     fsyncSync(handle);
   } finally {
     closeSync(handle);

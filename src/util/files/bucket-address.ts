@@ -28,7 +28,7 @@ export function bucketAddress({ scheme, bucket, key }: BucketPlace): string {
   return `${scheme}://${bucket}/${key}`;
 }
 
-export function isBucket(reports: string | undefined): reports is string {
+export function isBucket(reports: string | undefined): reports is `${string}:${string}` {
   return hasBucketScheme(reports ?? "");
 }
 

@@ -2,8 +2,7 @@
 
 /** The text of a user-saved file, or the decoding problem and its advice. */
 export type DecodedText =
-  | { readonly text: string }
-  | { readonly problem: string; readonly advice: string };
+  { readonly text: string } | { readonly problem: string; readonly advice: string };
 
 /**
  * Decodes UTF-8, and UTF-16 as Windows editors and shells write it, with or without a byte-order

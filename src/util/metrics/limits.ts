@@ -4,13 +4,7 @@ import { formatSize, parseSize } from "../size.ts";
 
 /** "share": 0 to 1. "percent": 0 to 100. "any": whatever unit a query returns. */
 export type MetricUnit =
-  | "seconds"
-  | "milliseconds"
-  | "bytes"
-  | "share"
-  | "percent"
-  | "number"
-  | "any";
+  "seconds" | "milliseconds" | "bytes" | "share" | "percent" | "number" | "any";
 
 /** The unit implied by a metric's name, per Prometheus naming conventions. */
 export function inferUnit(name: string): MetricUnit {

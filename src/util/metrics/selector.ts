@@ -23,7 +23,7 @@ export function parseSelector(text: string): Selector | string {
   const parsed = SELECTOR.exec(text);
   if (parsed === null) return "it is not a metric name with optional labels in braces";
   const matchers: Matcher[] = [];
-  for (let rest = parsed[2] ?? ""; rest.trim() !== ""; ) {
+  for (let rest = parsed[2] ?? ""; rest.trim() !== "";) {
     const one = MATCHER.exec(rest);
     if (one === null)
       return `${JSON.stringify(rest.trim())} is not a label matcher such as code=~"5.."`;

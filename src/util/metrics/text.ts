@@ -43,7 +43,7 @@ export function parseMetrics(text: string, wanted: (name: string) => boolean = (
   let last = "";
   let list: Sample[] | null = null;
   let number = 0;
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const newline = text.indexOf("\n", start);
     const end = newline === -1 ? text.length : newline;
     const from = start;

@@ -1,26 +1,15 @@
 // Simulates every failing situation in one disguise, and prints what was decided about each as JSON.
 
-import Module from "node:module";
+import { registerHooks } from "node:module";
 import type { Attempt } from "../../simulator/results.ts";
 import { DISGUISES } from "./disguises.ts";
 
-interface Loaded {
-  readonly source: string | Uint8Array;
-}
-type Load = (
-  url: string,
-  context: object,
-  next: (url: string, context: object) => Loaded,
-) => Loaded;
-
-// The project has the types of Node 20, which lack this function of the Node that runs its tests.
-const { registerHooks } = Module as unknown as { registerHooks: (hooks: { load: Load }) => void };
 const { rewrite } = DISGUISES[process.argv[2] as keyof typeof DISGUISES];
 registerHooks({
   load: (url, context, nextLoad) => {
     const loaded = nextLoad(url, context);
     return url.endsWith(".ts")
-      ? { ...loaded, source: rewrite(url, Buffer.from(loaded.source).toString()) }
+      ? { ...loaded, source: rewrite(url, Buffer.from(loaded.source as Uint8Array).toString()) }
       : loaded;
   },
 });

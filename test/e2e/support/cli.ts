@@ -19,7 +19,7 @@ const packed = process.env["FIREDRILL_TEST_PACKAGE"];
 export const packageDir: string = packed ?? root;
 /** The command that starts it. */
 export const FIREDRILL: readonly string[] = [
-  process.env["FIREDRILL_TEST_NODE"] ?? process.execPath,
+  process.execPath,
   join(packageDir, "bin", "firedrill.js"),
 ];
 

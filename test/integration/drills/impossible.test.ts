@@ -168,8 +168,8 @@ const CHECK = {
   withinMs: 5000,
 } as const;
 
-test("no journal gives an impossible report", () => {
-  assert(
+test("no journal gives an impossible report", async () => {
+  await assert(
     property(journal, (drawn) => {
       const events = buildEvents(drawn);
       for (const text of [ENGLISH, CHINESE]) {

@@ -117,12 +117,12 @@ describe("keys", () => {
   ])(
     "%s is refused in one sentence, as a private and as a public key",
     (_name, { privateKey, publicKey }) => {
-      const privatePem = privateKey.export({ type: "pkcs8", format: "pem" }) as string;
+      const privatePem = privateKey.export({ type: "pkcs8", format: "pem" });
       expect(() => parseSigner(privatePem, '"x"', undefined)).toThrow(
         /^the key "x" is \w+, but only P-256 is supported$/,
       );
       expect(() =>
-        parsePublicKey(publicKey.export({ type: "spki", format: "pem" }) as string, '"x"'),
+        parsePublicKey(publicKey.export({ type: "spki", format: "pem" }), '"x"'),
       ).toThrow(/but only P-256 is supported$/);
     },
   );

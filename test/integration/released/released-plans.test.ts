@@ -2,7 +2,7 @@
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { extract } from "tar";
+import { extractSync } from "tar";
 import { globSync } from "tinyglobby";
 import {
   afterAll,
@@ -71,10 +71,9 @@ beforeAll(() => {
 
 function unpack(version: string): void {
   cwd = mkdtempSync(join(tmpdir(), "fd-released-"));
-  extract({
+  extractSync({
     file: join(import.meta.dirname, `../../fixtures/released/plans/${version}.tar.gz`),
     cwd,
-    sync: true,
     preserveOwner: false,
   });
   const env = {

@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { globSync } from "tinyglobby";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
@@ -75,19 +75,21 @@ test.each<[string, readonly string[], RegExp, readonly (string | undefined)[]]>(
     /(?:^ARG EXTRA_ETCD_IMAGE=.*:v|default:\/opt\/etcd\/)(\d+\.\d+)/gm,
     [SUPPORTED.etcd.newest],
   ],
-  ["the usual Node", SHIPPED, /(?:\bnode:|node-version: )(\d+)/g, [NODE_JS.usual]],
-  ["the pinned Node", ["scripts/pinned-node/package.json"], /"node": "(\d+)\./g, [NODE_JS.usual]],
+  ["the Node of workflows", SHIPPED, /node-version: (\d+)/g, [NODE_JS.runner]],
   [
-    "engines",
-    ["package.json"],
-    /"node": "(\^.*)"/g,
-    [`^${NODE_JS.oldest[0]}.0 || >=${NODE_JS.oldest[1]}.0`],
+    "the Node of images that we build or run in",
+    ["Dockerfile", "templates/*", "examples/**"],
+    /\bnode:(\d+)/g,
+    [NODE_JS.runner],
   ],
+  ["the probing image", ["docs/**"], /\b(node:\d[\w-]+)/g, [basename(IMAGES.serviceProbe)]],
+  ["engines", ["package.json"], /"node": ">=(.*)"/g, [NODE_JS.runner]],
   [
     "the oldest Node",
     [...SHIPPED, "scripts/*.js"],
-    /Node\s(\d+(?:\.\d+)?)(?:,\s[\d.]+)?\sor\snewer/g,
-    [NODE_JS.oldest[0], "22.15"],
+    /Node\s(\d+(?:\.\d+)?)\sor\snewer/g,
+    // A released hint about zstd is still translated.
+    [NODE_JS.runner, NODE_JS.probingPod, "22.15"],
   ],
   [
     "images in playbooks",

@@ -1,5 +1,5 @@
 # A new user's machine: Node and etcd, and no root.
-FROM node:24-bookworm-slim AS plain
+FROM node:26-bookworm-slim AS plain
 COPY --from=quay.io/coreos/etcd:v3.6.16 /usr/local/bin/ /usr/local/bin/
 USER node
 WORKDIR /home/node

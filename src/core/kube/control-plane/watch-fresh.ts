@@ -328,8 +328,7 @@ async function checkDelivery(
 }
 
 type Attempt<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly why: Text };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly why: Text };
 
 /** Returns the value or the reason for an expected failure. Aborts and bugs are rethrown. */
 async function attempt<T>(work: Promise<T>, signal: AbortSignal): Promise<Attempt<T>> {

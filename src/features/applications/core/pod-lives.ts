@@ -8,13 +8,7 @@ export const MAX_POD_CHANGES = 1000;
  * - `unread`: its state could not be read, or there were too many changes to keep.
  */
 export type LifeState =
-  | "starting"
-  | "ready"
-  | "unready"
-  | "crashed"
-  | "terminating"
-  | "cutOff"
-  | "unread";
+  "starting" | "ready" | "unready" | "crashed" | "terminating" | "cutOff" | "unread";
 
 export interface LifePhase {
   readonly state: LifeState;

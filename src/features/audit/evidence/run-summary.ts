@@ -104,7 +104,7 @@ const COMMA = ",".charCodeAt(0);
  */
 function extractSummary(text: Buffer): SummarySource | undefined {
   const spans = new Map<string, readonly [from: number, to: number]>();
-  for (let at = text.indexOf(TOP_LEVEL); at >= 0; ) {
+  for (let at = text.indexOf(TOP_LEVEL); at >= 0;) {
     const next = text.indexOf(TOP_LEVEL, at + TOP_LEVEL.length);
     const from = at + TOP_LEVEL.length;
     const colon = text.indexOf(COLON, from);

@@ -39,7 +39,7 @@ async function hasZstdEnd(file: string): Promise<boolean> {
   const flags = await readAt(4, 1);
   const isSingleSegment = (flags & 32) !== 0;
   const sizeBytes = flags >> 6 === 0 ? Number(isSingleSegment) : 2 ** (flags >> 6);
-  for (let at = 5 + Number(!isSingleSegment) + ((2 ** (flags & 3)) >> 1) + sizeBytes; at < size; ) {
+  for (let at = 5 + Number(!isSingleSegment) + ((2 ** (flags & 3)) >> 1) + sizeBytes; at < size;) {
     const block = await readAt(at, 3);
     const isRun = ((block >> 1) & 3) === 1;
     at += 3 + (isRun ? 1 : block >> 3);

@@ -11,13 +11,13 @@ test("five runs that are all worse than five others have a chance of 1 in 252", 
   expect(minChance(5, 5)).toBeCloseTo(1 / 252, 12);
 });
 
-test("the chances are those of trying every split, with equal values too", () => {
+test("the chances are those of trying every split, with equal values too", async () => {
   const side = fc.array(fc.constantFrom(0, 0, 1, 2, 2.5, 7, Infinity), { maxLength: 5 });
   const wins = (before: readonly number[], after: readonly number[]): number =>
     after
       .flatMap((a) => before.map((b) => Number(a > b) + Number(a >= b)))
       .reduce((a, b) => a + b, 0);
-  fc.assert(
+  await fc.assert(
     fc.property(side, side, (before, after) => {
       const all = [...before, ...after];
       const splits = Array.from({ length: 2 ** all.length }, (_, bits) =>

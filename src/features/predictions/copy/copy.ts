@@ -34,8 +34,7 @@ export interface Stage {
 
 /** The node of a replacement, or the scheduler's reason for finding none. */
 export type Placement =
-  | { readonly node: string; readonly hasPreempted: boolean }
-  | { readonly refusal: string };
+  { readonly node: string; readonly hasPreempted: boolean } | { readonly refusal: string };
 
 export interface Copy extends Disposable {
   /** Removes all replacements, and returns once the scheduler has seen the new stage. */
@@ -142,7 +141,7 @@ export async function loadCopy(plane: ControlPlane, objects: Objects): Promise<C
       await awaitScheduler(next.nodes[0]?.name ?? "");
     },
     place: async (wanted, isInOrder) => {
-      for (let round = wanted; round.length > 0; ) {
+      for (let round = wanted; round.length > 0;) {
         await mapAtOnce(round, isInOrder ? 1 : LANES, replace);
         await pods.settle();
         const hasMoved = round.some((pod) => replacements.get(pod)?.node !== "");

@@ -25,7 +25,7 @@ export async function readList<T>(
   return attempt(async () => {
     let kept: T[] = [];
     let isRetry = false;
-    for (let from = ""; ; ) {
+    for (let from = ""; ;) {
       const query = `limit=${PAGE}${from === "" ? "" : `&continue=${encodeURIComponent(from)}`}`;
       const { status, body } = await kube.raw(`${path}?${query}`, { deadlineMs: PAGE_MS }, signal);
       if (status === 404) return { value: [] };

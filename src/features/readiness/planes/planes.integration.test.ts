@@ -18,9 +18,9 @@ const SECRET = "U0VDUkVUU0VDUkVUU0VDUkVU";
 function makeKey() {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   return {
-    key: String(privateKey.export({ type: "sec1", format: "pem" })),
-    pkcs8: String(privateKey.export({ type: "pkcs8", format: "pem" })),
-    pub: String(publicKey.export({ type: "spki", format: "pem" })),
+    key: privateKey.export({ type: "sec1", format: "pem" }),
+    pkcs8: privateKey.export({ type: "pkcs8", format: "pem" }),
+    pub: publicKey.export({ type: "spki", format: "pem" }),
   };
 }
 const [OLD, NEW] = [makeKey(), makeKey()];

@@ -179,8 +179,6 @@ async function waitForHealth(
  */
 async function isResponding(url: string, signal: AbortSignal): Promise<boolean> {
   try {
-    // Node 20's fetch hangs when its first connection is closed at once, as the relay does until
-    // etcd listens.
     const { text } = await getPage(
       { url: new URL(`${url}/health`), deadlineMs: HEALTH_MS },
       signal,

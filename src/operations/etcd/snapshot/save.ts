@@ -121,7 +121,7 @@ export async function readAsWritten(
   const piece = Buffer.allocUnsafe(PIECE_BYTES);
   let handle: FileHandle | null = null;
   try {
-    for (let isWritten = false; ; ) {
+    for (let isWritten = false; ;) {
       handle ??= await orUnknown(open(growing, "r"));
       if (handle !== null) await readAppended(handle, piece, tally.add);
       if (isWritten) break;
@@ -142,7 +142,7 @@ async function readAppended(
   piece: Buffer,
   add: (piece: Buffer) => void,
 ): Promise<void> {
-  for (let read = piece.length; read === piece.length; ) {
+  for (let read = piece.length; read === piece.length;) {
     read = (await handle.read(piece, 0, piece.length, null)).bytesRead;
     add(piece.subarray(0, read));
   }

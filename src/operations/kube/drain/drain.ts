@@ -126,7 +126,7 @@ async function evictAll(
 ): Promise<void> {
   const calls = new AbortController();
   const inFlight = new Set<Promise<void>>();
-  let broken: Error | null = null;
+  let broken = null as Error | null;
   const abort = (): void => {
     calls.abort(signal.reason);
     bell.ring();
@@ -169,7 +169,7 @@ async function evictAll(
     await Promise.all(inFlight);
   }
   signal.throwIfAborted();
-  if (broken !== null) throw broken as Error;
+  if (broken !== null) throw broken;
 }
 
 function recordOutcome(one: PodEviction, answer: EvictionOutcome): void {

@@ -79,7 +79,7 @@ export function openBystanders(
       await transport.ready();
       const untilMs = monoMs() + GRANTED_MS;
       for (const server of servers) {
-        for (let status: number | null = null; status !== 200; ) {
+        for (let status: number | null = null; status !== 200;) {
           status = await orUnknown(ask(ordinary, server));
           if (status !== 200 && monoMs() > untilMs)
             throw new Error(`${server} answers an ordinary client with ${status ?? "nothing"}`);

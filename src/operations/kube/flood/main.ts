@@ -49,7 +49,7 @@ async function flood(settings: FloodSettings): Promise<never> {
   let now = before;
   let enough = 0;
   let last = 0;
-  for (let clients = Math.min(settings.from, settings.clients); enough < CONFIRMING_WINDOWS; ) {
+  for (let clients = Math.min(settings.from, settings.clients); enough < CONFIRMING_WINDOWS;) {
     now = await watch(clients);
     enough =
       hasImpact(before, now) && (!settings.starveLeaders || isLeaderStarved(now)) ? enough + 1 : 0;

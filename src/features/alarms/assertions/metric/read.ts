@@ -99,8 +99,7 @@ const vector = z.array(z.object({ metric: z.record(z.string(), z.string()), valu
 
 /** The name and value of each series in a query result, or the reason there is no result. */
 export type QueryResult =
-  | readonly { readonly series: string; readonly value: number }[]
-  | ReadFailure;
+  readonly { readonly series: string; readonly value: number }[] | ReadFailure;
 
 /** Runs the query with `seconds` substituted for $window. */
 export async function queryPrometheus(

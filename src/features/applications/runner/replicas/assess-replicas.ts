@@ -21,13 +21,7 @@ export const STALLED_MS = 90_000;
  * - `unjudged`: it was broken before the fault, or nothing would bring its pods back.
  */
 export type ReplicaState =
-  | "steady"
-  | "settling"
-  | "short"
-  | "stalled"
-  | "crash-looping"
-  | "unjudged"
-  | "unread";
+  "steady" | "settling" | "short" | "stalled" | "crash-looping" | "unjudged" | "unread";
 
 /** A workload's pods and controller, as the run has followed them. */
 export interface Replicas {

@@ -8,13 +8,7 @@ import type { ReviewSummary } from "./findings.ts";
 import { dayLink, endingBadge } from "./playbook.ts";
 
 type Statement =
-  | "scenario"
-  | "risk"
-  | "participants"
-  | "absent"
-  | "providers"
-  | "assumptions"
-  | "recoveryPlan";
+  "scenario" | "risk" | "participants" | "absent" | "providers" | "assumptions" | "recoveryPlan";
 
 export interface IndexExercise extends ReviewSummary {
   /** Its folder, relative to the index. */

@@ -191,7 +191,7 @@ export function stepPrompt(
       language,
     );
     try {
-      for (let remark = ""; ; ) {
+      for (let remark = ""; ;) {
         const askedMs = monoMs();
         const typed = await askInTurn(`${remark}${question}`, signal);
         const answer = parseAnswer(typed);

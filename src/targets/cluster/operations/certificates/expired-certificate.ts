@@ -72,7 +72,7 @@ export function withDates(
 /** The children of a DER element, each including its tag and length. */
 function children(parent: Buffer): Buffer[] {
   const found: Buffer[] = [];
-  for (let at = contentRange(parent, 0).start; at < parent.length; ) {
+  for (let at = contentRange(parent, 0).start; at < parent.length;) {
     const { end } = contentRange(parent, at);
     found.push(parent.subarray(at, end));
     at = end;
