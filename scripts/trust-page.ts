@@ -57,7 +57,7 @@ function summaryRow(claim: Claim): string {
   const isMissed =
     proofs.some(({ failures }) => failures.length > 0) || claim.isMissed?.(figures) === true;
   const met = claim.caveat === undefined ? "met" : `met; ${claim.caveat}`;
-  const anchor = claim.title.toLowerCase().replaceAll(",", "").replaceAll(" ", "-");
+  const anchor = claim.title.toLowerCase().replaceAll(/[,']/g, "").replaceAll(" ", "-");
   return tableRow([
     `[${claim.title}](#${anchor})`,
     result,

@@ -205,9 +205,12 @@ for (const program of ["zstd", "xz"]) {
         expect.stringMatching(/^whole no/),
       ]);
       vi.stubEnv("PATH", dir);
-      expect((await obtain({ from })).notes).toEqual([
-        expect.stringMatching(`^whole unknown: .*${program}, which is not installed`),
-      ]);
+      const without = await obtain({ from });
+      if (program === "zstd") expect(readFileSync(without.opened?.path ?? "")).toEqual(PLAIN);
+      else
+        expect(without.notes).toEqual([
+          expect.stringMatching(/^whole unknown: .*xz, which is not installed/),
+        ]);
     },
   );
 }

@@ -1,5 +1,5 @@
-// Unpacks zstd and xz through their own programs, which verify checksums and read every frame. Node
-// has no xz, and stops after zstd's first frame.
+// Unpacks zstd and xz through their own programs, which can be confined. Without the program, Node
+// unpacks zstd itself, unless its window is too large. Node has no xz.
 import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
