@@ -1,7 +1,10 @@
 // The fields of a workload's pod template that Firedrill reads.
 
 export interface PodTemplate {
-  readonly metadata?: { readonly labels?: Readonly<Record<string, string>> };
+  readonly metadata?: {
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly annotations?: Readonly<Record<string, string>>;
+  };
   readonly spec?: {
     readonly containers?: readonly {
       readonly image?: string;

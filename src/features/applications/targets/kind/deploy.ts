@@ -45,7 +45,7 @@ import { loadImages, markUnused } from "./images.ts";
 import { mergeRecords, sourceKey } from "./merge-records.ts";
 import { type Deployment, prepare } from "./prepare.ts";
 import { openReleases } from "./releases.ts";
-import { listBlocked, prepareNodes, sealCluster } from "./seal/seal.ts";
+import { awaitSealedDns, listBlocked, prepareNodes, sealCluster } from "./seal/seal.ts";
 
 const NODES_READY_MS = 600_000;
 const POLL_MS = 250;
@@ -226,6 +226,7 @@ async function deploy(
     await untilNodesReady(kube, nodes.length, POLL_MS, budget.signal, () => undefined);
   }
   await keepDnsOnControlPlane(kube, controlPlanes, signal);
+  if (seal !== undefined) await awaitSealedDns(kube, signal);
   const isOldRelease = next.length > 0;
   const before = await readGenerations(kube, signal);
   const context = { kube, kubeconfig, withinMs, isOldRelease, onProgress };

@@ -7,14 +7,15 @@ import {
 } from "../../../../../core/application/allowed-host.ts";
 import { createError, type FiredrillError } from "../../../../../core/errors.ts";
 import type { KubeClient } from "../../../../../core/kube/client.ts";
-import type { KubeObject, Pod } from "../../../../../core/kube/objects.ts";
-import { retryRead } from "../../../../../core/patient-read.ts";
+import type { KubeObject, Pod, Workload } from "../../../../../core/kube/objects.ts";
+import { pollReads, retryRead } from "../../../../../core/patient-read.ts";
 import { docker } from "../../../../../nodes/access/docker/command.ts";
 import { readScript } from "../../../../../system/read-script.ts";
 import { type KindContainer, kindContainers } from "../../../../../targets/kind/cluster.ts";
 import { abbreviateList } from "../../../../../text/lists.ts";
 import { type Message, say } from "../../../../../text/say.ts";
 import { orUnknown } from "../../../../../util/attempt.ts";
+import { deadline } from "../../../../../util/clock.ts";
 import { sha256 } from "../../../../../util/digest.ts";
 import { setUpError } from "../../../deploy/problems.ts";
 import { type Listener, startListener } from "./listener.ts";
@@ -32,6 +33,9 @@ const FUNCTIONS = readScript(import.meta.url, "seal.sh", {
   GROUP: 63_517,
 });
 const DNS = { namespace: "kube-system" };
+const DNS_PODS = { ...DNS, labelSelector: "k8s-app=kube-dns" };
+const COREFILE_DIGEST = "firedrill.dev/corefile";
+const DNS_ROLLOUT_MS = 180_000;
 const MAX_LOG_LINES = 20_000;
 const WAYS = ["tcp", "udp", "dns"];
 
@@ -170,8 +174,25 @@ async function sealDns(
   const domain = /\bkubernetes (\S+)/.exec(settings?.data?.Corefile ?? "")?.[1] ?? "cluster.local";
   const text = writeCorefile(domain, hosts, redirects);
   await kube.patch("configmaps", "coredns", { data: { Corefile: text } }, DNS, signal);
-  const template = { metadata: { annotations: { "firedrill.dev/corefile": sha256(text) } } };
+  const template = { metadata: { annotations: { [COREFILE_DIGEST]: sha256(text) } } };
   await kube.patch("deployments", "coredns", { spec: { template } }, DNS, signal);
+}
+
+/**
+ * Waits until no CoreDNS with earlier settings runs. It would deny a host that has just been allowed
+ * or given a stand-in, and a migration may ask only once.
+ */
+export async function awaitSealedDns(kube: KubeClient, signal: AbortSignal): Promise<void> {
+  using budget = deadline(say`replacing the pods of CoreDNS`, DNS_ROLLOUT_MS, signal);
+  const isReplaced = async (within: AbortSignal): Promise<true | undefined> => {
+    const dns = await kube.get<Workload>("deployments", "coredns", DNS, within);
+    const wanted = dns?.spec?.template?.metadata?.annotations?.[COREFILE_DIGEST];
+    const { items } = await kube.list<Pod>("pods", DNS_PODS, within);
+    const isStale = ({ metadata, status }: Pod): boolean =>
+      status?.phase === "Running" && metadata.annotations?.[COREFILE_DIGEST] !== wanted;
+    return items.some(isStale) ? undefined : true;
+  };
+  await pollReads(isReplaced, { everyMs: 250, signal: budget.signal });
 }
 
 /** Lists the names and addresses that the seal has blocked, as far as nodes and CoreDNS answer. */
@@ -182,7 +203,7 @@ export async function listBlocked(
 ): Promise<readonly string[]> {
   const [containers, servers] = await Promise.all([
     kindContainers(cluster, signal),
-    orUnknown(kube.list<Pod>("pods", { ...DNS, labelSelector: "k8s-app=kube-dns" }, signal)),
+    orUnknown(kube.list<Pod>("pods", DNS_PODS, signal)),
   ]);
   const readLog = ({ metadata }: Pod) =>
     orUnknown(
