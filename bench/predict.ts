@@ -9,7 +9,6 @@ import { readFromFiles } from "../src/features/predictions/read/from-file.ts";
 import { findEtcd } from "../src/system/assets/etcd.ts";
 import { findKubernetes } from "../src/system/assets/kube.ts";
 import { every, monoMs } from "../src/util/clock.ts";
-import { deferred } from "../src/util/deferred.ts";
 import { mapAtOnce } from "../src/util/map-at-once.ts";
 import { type Cli, tempCli } from "../test/e2e/support/cli.ts";
 import { whyNoKubernetes } from "../test/e2e/support/kube-lab.ts";
@@ -80,7 +79,7 @@ async function runPeer(cli: Cli, file: string, times: number): Promise<Point> {
   const pending = Array.from({ length: times }, (_, turn) =>
     objects.pods.map((pod) => podManifest(pod, `${pod.name}-${turn}`, pod.rules, "")),
   ).flat();
-  const [watching, done] = [deferred<void>(), deferred<void>()];
+  const [watching, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   let placed = 0;
   using _watch = kube.watch<Pod>(
     "pods",

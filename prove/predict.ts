@@ -10,7 +10,6 @@ import {
 import { RESOURCES } from "../src/features/predictions/read/kinds.ts";
 import { bestEffort } from "../src/util/attempt.ts";
 import { sleep } from "../src/util/clock.ts";
-import { groupBy } from "../src/util/group-by.ts";
 import { seededRandom } from "../src/util/random.ts";
 import { type KubeLab, startKubeLab } from "../test/e2e/support/kube-lab.ts";
 import { toList, ZONE } from "../test/support/saved-cluster.ts";
@@ -67,7 +66,7 @@ function countReady({ pods }: Kubelets): ReadonlyMap<string, number> {
   const isReady = ({ metadata, status }: Pod): boolean =>
     metadata.deletionTimestamp === undefined &&
     findCondition({ status: status ?? {} }, "Ready")?.status === "True";
-  const byApp = groupBy([...pods.values()], ({ metadata }) => metadata.labels?.["app"] ?? "");
+  const byApp = Map.groupBy([...pods.values()], ({ metadata }) => metadata.labels?.["app"] ?? "");
   return new Map([...byApp].map(([app, own]) => [app, own.filter(isReady).length]));
 }
 
@@ -138,7 +137,9 @@ async function tryCluster(
     await kubectl(lab, "get", RESOURCES.join(), "-A", "-o", "json"),
   );
   const groups = [
-    ...groupBy(nodes, ({ metadata }) => (by === "node" ? metadata.name : metadata.labels[ZONE])),
+    ...Map.groupBy(nodes, ({ metadata }) =>
+      by === "node" ? metadata.name : metadata.labels[ZONE],
+    ),
   ];
   const [name = "", chosen = []] = groups[Math.floor(random() * groups.length)] ?? [];
   const before = countReady(kubelets);

@@ -137,7 +137,7 @@ async function build() {
         "cloudflare:sockets",
         ...(whole ? [CLOUD_ADAPTERS] : []),
       ],
-      transform: { target: inPod ? "node20.19" : "node26" },
+      transform: { target: inPod ? "node24" : "node26" },
       // Only its kubeconfig code is used; the rest would make up most of the package.
       treeshake: { moduleSideEffects: [{ test: /@kubernetes\/client-node/, sideEffects: false }] },
       plugins: [etcdProtocol, inlineScripts],

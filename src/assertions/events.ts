@@ -7,7 +7,6 @@ import { isFiredrillObject } from "../core/kube/run-namespace.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { abbreviateList } from "../text/lists.ts";
 import { type Message, say, type Text } from "../text/say.ts";
-import { groupBy } from "../util/group-by.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { withKube } from "./kube-read.ts";
 
@@ -137,7 +136,7 @@ function describeFilter(
 }
 
 function examples(fresh: readonly { readonly event: KubeEvent; readonly times: number }[]): Text {
-  const byReason = groupBy(fresh, ({ event }) => event.reason ?? "no reason");
+  const byReason = Map.groupBy(fresh, ({ event }) => event.reason ?? "no reason");
   const texts = [...byReason].map(([reason, of]) => {
     const times = of.reduce((sum, each) => sum + each.times, 0);
     const { involvedObject, message = "" } = of[0]?.event ?? {};

@@ -25,7 +25,6 @@ import { missingWorkloads, placeText } from "../core/target/obstacles.ts";
 import { abbreviateList } from "../text/lists.ts";
 import { counted, type Message, say, type Text } from "../text/say.ts";
 import { orUnknown } from "../util/attempt.ts";
-import { groupBy } from "../util/group-by.ts";
 import { memoize } from "../util/memoize.ts";
 import { withKube } from "./kube-read.ts";
 
@@ -137,7 +136,7 @@ async function readyPods(
       namespace === undefined ? {} : { namespace },
       signal,
     );
-    return groupBy(items.filter(isPodHealthy), ({ metadata }) => metadata.namespace);
+    return Map.groupBy(items.filter(isPodHealthy), ({ metadata }) => metadata.namespace);
   } catch (error) {
     if (kubeErrorStatus(error)?.code === 403) return null;
     throw error;

@@ -10,7 +10,7 @@ export const SUPPORTED = {
 } as const;
 
 /** The oldest Node that runs Firedrill itself, and the oldest that runs its probes in a pod. */
-export const NODE_JS = { runner: "26", probingPod: "20.19" } as const;
+export const NODE_JS = { runner: "26", probingPod: "24" } as const;
 
 /** The release that the Action and the GitLab template install. */
 export const KIND_VERSION = "0.33.0";

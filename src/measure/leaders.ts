@@ -3,7 +3,6 @@
 import { opFacts } from "../core/operations/index.ts";
 import type { Act, RunEvent } from "../core/records/event.ts";
 import type { LeaderLine, LeaderSpan } from "../core/records/record.ts";
-import { groupBy } from "../util/group-by.ts";
 
 export type Sighting = Extract<RunEvent, { type: "leader.seen" }>["data"];
 
@@ -20,7 +19,7 @@ export function leaderLines(
   sightings: readonly Sighting[],
   downed: readonly Downed[],
 ): readonly LeaderLine[] {
-  return [...groupBy(sightings, ({ of }) => of)].map(([of, seen]) => ({
+  return [...Map.groupBy(sightings, ({ of }) => of)].map(([of, seen]) => ({
     of,
     spans: leaderSpans(seen, of === "etcd" ? downed : []),
   }));

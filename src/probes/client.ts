@@ -7,7 +7,6 @@ import type { ProbeError } from "../core/records/probe-error.ts";
 import { inheritedEnv } from "../system/tool-env.ts";
 import { say, type Text } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
-import { deferred } from "../util/deferred.ts";
 import { compileCacheEnv, programFile } from "../util/files/package-files.ts";
 import { startThread, type Thread } from "../util/thread.ts";
 import { type FromWorker, type ProbeSetup, sentinelPrefix, type ToWorker } from "./protocol.ts";
@@ -102,8 +101,8 @@ async function startOnThread(
   signal.throwIfAborted();
   const { worker, end } = provideThread();
   worker.postMessage({ type: "start", setup: options } satisfies ToWorker, []);
-  const ready = deferred<readonly ProbeRow[]>();
-  const ended = deferred<void>();
+  const ready = Promise.withResolvers<readonly ProbeRow[]>();
+  const ended = Promise.withResolvers<void>();
   let stopping = false;
   worker.on("message", (message: FromWorker) => {
     if (message.type === "ready") ready.resolve(message.rows);

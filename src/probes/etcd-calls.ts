@@ -10,7 +10,6 @@ import { readTlsFiles, serverIdentity } from "../clients/etcd/tls.ts";
 import type { Connection } from "../core/target/target.ts";
 import { bestEffort } from "../util/attempt.ts";
 import { deadline } from "../util/clock.ts";
-import { deferred } from "../util/deferred.ts";
 import { hasSucceeded, putFrame, putIfFrame, rangeFrame, readHeader } from "./etcd-frames.ts";
 import { openLink } from "./http2-link.ts";
 
@@ -38,7 +37,7 @@ export function openEtcdCalls({ members, tls }: Connection, member: string): Etc
     const fail = (code: number, details: string): EtcdCallError =>
       new EtcdCallError(method, member, code, details);
     using limit = deadline(method, deadlineMs);
-    const answered = deferred<Buffer>();
+    const answered = Promise.withResolvers<Buffer>();
     // Nothing awaits this promise if there was no connection.
     void bestEffort(answered.promise);
     let ended = false;

@@ -6,7 +6,6 @@ import { errorLine } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
 import { deadline, every, monoMs, sleep } from "../util/clock.ts";
-import { type Deferred, deferred } from "../util/deferred.ts";
 
 /** Short, so that our waiting is not measured as member downtime. */
 export const RECONNECT_MS = 20;
@@ -26,7 +25,8 @@ export interface Link extends Disposable {
 
 export function openLink(url: string, options: SecureClientSessionOptions): Link {
   const ending = new AbortController();
-  let state: ClientHttp2Session | Deferred<ClientHttp2Session | string> | string = deferred();
+  let state: ClientHttp2Session | PromiseWithResolvers<ClientHttp2Session | string> | string =
+    Promise.withResolvers();
   const settle = (next: ClientHttp2Session | string): void => {
     if (typeof state === "object" && "promise" in state) state.resolve(next);
     state = next;
@@ -36,7 +36,7 @@ export function openLink(url: string, options: SecureClientSessionOptions): Link
   const keep = async (): Promise<void> => {
     const session = connect(url, options);
     using attempt = deadline(say`connecting`, CONNECT_WITHIN_MS, ending.signal);
-    const over = deferred<string>();
+    const over = Promise.withResolvers<string>();
     let why = "the connection was closed";
     session.on("error", (error) => {
       why = errorLine(error);
@@ -53,12 +53,12 @@ export function openLink(url: string, options: SecureClientSessionOptions): Link
     const ended = await over.promise;
     session.close();
     if (state === session) {
-      state = deferred();
+      state = Promise.withResolvers();
       return;
     }
     if (attempt.expired()) {
       // A timeout is not a refusal, so callers wait.
-      if (typeof state === "string") state = deferred();
+      if (typeof state === "string") state = Promise.withResolvers();
       return;
     }
     settle(ended);

@@ -1,7 +1,6 @@
 // Entry point of the probe worker. It has its own thread, so that the runner cannot delay a sample.
 import { setPriority } from "node:os";
 import { parentPort } from "node:worker_threads";
-import { deferred } from "../util/deferred.ts";
 import { compileCacheEnv } from "../util/files/package-files.ts";
 import { listenToParent } from "../util/thread.ts";
 import type { FromWorker, ProbeSetup, ToWorker } from "./protocol.ts";
@@ -26,7 +25,7 @@ const stopping = new AbortController();
 const faultEvents = new EventTarget();
 const send = (message: FromWorker): void => port.postMessage(message);
 
-const setup = deferred<ProbeSetup>();
+const setup = Promise.withResolvers<ProbeSetup>();
 
 listenToParent((received) => {
   const message = received as ToWorker;

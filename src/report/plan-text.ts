@@ -12,7 +12,6 @@ import type { Need } from "../core/target/need.ts";
 import type { TargetFacts } from "../core/target/target.ts";
 import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { groupBy } from "../util/group-by.ts";
 import { isObject } from "../util/json.ts";
 import { redact } from "../util/redact.ts";
 import { shellWords } from "../util/shell-words.ts";
@@ -338,7 +337,7 @@ export function renderRunbook({
 }: PlannedStep): readonly string[] {
   if (runbook === undefined) return [];
   const { file, sha256, by, limitMs, steps, outside } = runbook;
-  const listings = groupBy(runbookListings ?? [], ({ under }) => under);
+  const listings = Map.groupBy(runbookListings ?? [], ({ under }) => under);
   const who = by === "people" ? "People follow" : "Firedrill runs";
   return [
     `${who} ${file}; after ${formatDuration(limitMs)} the faults are undone and the run fails`,

@@ -6,7 +6,6 @@ import { createError, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
-import { type Deferred, deferred } from "../util/deferred.ts";
 import { randomHex } from "../util/random.ts";
 import { type RunningTool, startTool } from "./exec.ts";
 import { readScript } from "./read-script.ts";
@@ -202,7 +201,7 @@ class Answer {
 }
 
 class Request {
-  readonly settled: Deferred<number> = deferred<number>();
+  readonly settled: PromiseWithResolvers<number> = Promise.withResolvers<number>();
   readonly out: Answer;
   readonly err: Answer;
 

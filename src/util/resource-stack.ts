@@ -1,8 +1,8 @@
 // Disposes of several resources together, in reverse order.
 
 /**
- * A stack of resources that are disposed together in reverse order, unless kept. Node only has
- * AsyncDisposableStack from version 24.
+ * A stack of resources that are disposed together in reverse order, unless kept. It throws the first
+ * error as it is, where AsyncDisposableStack would wrap several and so hide their codes.
  */
 export interface ResourceStack extends AsyncDisposable {
   readonly use: <T extends Disposable | AsyncDisposable>(thing: T) => T;

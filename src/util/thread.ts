@@ -3,7 +3,6 @@
 // parser reported a truncated response, as it does for every closed watch.
 import { parentPort, Worker, type WorkerOptions } from "node:worker_threads";
 import { deadline } from "./clock.ts";
-import { deferred } from "./deferred.ts";
 
 /** A thread responds within one event loop turn; one that takes longer than this is blocked. */
 const MAX_EXIT_MS = 5000;
@@ -26,7 +25,7 @@ export interface Thread {
 /** Starts a thread whose entry calls `listenToParent`. */
 export function startThread(file: string, options: WorkerOptions): Thread {
   const worker = new Worker(file, options);
-  const exited = deferred<void>();
+  const exited = Promise.withResolvers<void>();
   const exiting = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const requestExit = (): void =>
     worker.postMessage({ type: "exit", exiting } satisfies ExitRequest, []);

@@ -3,7 +3,6 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { connectEtcd, type EtcdClients } from "../../src/clients/etcd/client.ts";
 import { type EtcdCalls, openEtcdCalls } from "../../src/probes/etcd-calls.ts";
 import { createFence } from "../../src/probes/fence.ts";
-import { deferred } from "../../src/util/deferred.ts";
 import { type PlainEtcd, startPlainEtcd } from "./support/plain-etcd.ts";
 
 const CALL_MS = 10_000;
@@ -31,7 +30,7 @@ describe.each(["gRPC", "frames"])("%s", (run) => {
     const { revision } = await fence.put(member(), `/${run}/early`, "1", CALL_MS);
     expect(await read(`/${run}/early`)).toMatchObject({ value: "1", modRevision: revision });
 
-    const network = deferred<void>();
+    const network = Promise.withResolvers<void>();
     const delayed: Pick<EtcdCalls, "put" | "putIf"> = {
       put: (...args) => network.promise.then(() => member().put(...args)),
       putIf: (...args) => network.promise.then(() => member().putIf(...args)),

@@ -9,7 +9,6 @@ import type { PlaybookTexts } from "../../playbook/read.ts";
 import type { Suite } from "../../playbook/suite.ts";
 import { say, type Text } from "../../text/say.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { emit, type Io } from "../io.ts";
 import { loadRegistry } from "../registry.ts";
 import type { AddRequest } from "./playbook-loader.ts";
@@ -233,7 +232,7 @@ export async function fitToTarget(
  * alone.
  */
 function noteSameNames(io: Io, playbooks: readonly Playbook[]): void {
-  for (const [name, same] of groupBy(playbooks, (playbook) => playbook.name)) {
+  for (const [name, same] of Map.groupBy(playbooks, (playbook) => playbook.name)) {
     const distinct = [...new Set(same.map(({ file }) => file))];
     if (distinct.length === 1) continue;
     const files = distinct.join(" and ");

@@ -18,7 +18,6 @@ import { type Reason, reasonText } from "../../text/advised.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { freshSeed } from "../../util/random.ts";
 import { version } from "../../util/version.ts";
 import type { Display } from "../display.ts";
@@ -192,7 +191,7 @@ function groupBySpec(options: GroupOptions): readonly Group[] {
         : (requireType({ type: spec.type, name: "" }).maker?.shared?.(spec, specs) ?? null);
     return { playbook, spec: sharedSpec ?? spec, isShared: sharedSpec !== null };
   });
-  const groups = groupBy(shared, ({ spec, isShared }, index) => {
+  const groups = Map.groupBy(shared, ({ spec, isShared }, index) => {
     if (target.name !== null) return "named";
     return isShared ? JSON.stringify(spec) : index;
   });

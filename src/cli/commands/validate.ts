@@ -6,7 +6,6 @@ import { EXIT } from "../../core/outcome.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";
 import { printable } from "../../util/code-frame.ts";
-import { groupBy } from "../../util/group-by.ts";
 import {
   type CommandHelp,
   type ParsedOptions,
@@ -92,7 +91,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   printFiles(io, files);
   if (problems.length > 0) io.stderr.write(`${renderProblems(problems, sources, io.color)}\n`);
   const bad = files.filter(({ ok }) => !ok).length;
-  const kinds = groupBy(files, ({ steps }) => (steps === undefined ? "playbook" : "runbook"));
+  const kinds = Map.groupBy(files, ({ steps }) => (steps === undefined ? "playbook" : "runbook"));
   const count = [...kinds]
     .map(([kind, { length }]) => `${length} ${kind}${length === 1 ? "" : "s"}`)
     .join(" and ");
@@ -117,7 +116,7 @@ function printFiles(io: Io, files: Awaited<ReturnType<typeof validateFiles>>["fi
     for (const warning of warnings)
       io.stderr.write(`${paint(io, "yellow", "warning:")} ${file}: ${printable(warning)}\n`);
   const hinted = files.flatMap(({ file, hints = [] }) => hints.map((hint) => ({ file, hint })));
-  for (const [hint, same] of groupBy(hinted, (each) => each.hint))
+  for (const [hint, same] of Map.groupBy(hinted, (each) => each.hint))
     io.stderr.write(
       `${paint(io, "cyan", "hint:")} ${messageText(abbreviateList(same.map(({ file }) => file)))}: ${printable(hint)}\n`,
     );

@@ -7,7 +7,6 @@ import { QUESTIONS } from "../../playbook/questions.ts";
 import type { Shipped } from "../../playbook/shipped.ts";
 import { VARIANTS } from "../../playbook/variants.ts";
 import { oneLine } from "../../report/html/escape.ts";
-import { groupBy } from "../../util/group-by.ts";
 
 type FitColumns = { readonly fits?: "yes" | "no" | "could not check" | ""; readonly why?: string };
 
@@ -63,7 +62,7 @@ export function renderQuestions(rows: readonly QuestionRow[], fit: Fit | null): 
   const line = (row: QuestionRow): string =>
     `${mark(row).padEnd(1)} ${row.displayName.padEnd(width)}  ${row.question}${playbookStability(row.displayName) === "stable" ? "" : " (experimental)"}`;
   return [
-    ...[...groupBy(rows, ({ topic }) => topic)].flatMap(([topic, same]) => [
+    ...[...Map.groupBy(rows, ({ topic }) => topic)].flatMap(([topic, same]) => [
       `${topic}:`,
       ...same.map(line),
     ]),

@@ -14,7 +14,6 @@ import { reasonText } from "../../text/advised.ts";
 import { printLines } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 
 interface Printing extends Display {
   readonly repeat?: number;
@@ -64,7 +63,7 @@ export async function printRuns(
     io.stdout.write(printLines(["", await countOutcomes(suite)], language));
   if (repeat > 1) {
     const { renderRepeats, summarizeRepeats } = await import("../../report/run/repeat.ts");
-    for (const [playbook, records] of groupBy(
+    for (const [playbook, records] of Map.groupBy(
       done.flatMap(({ record, isOnce }) => (isOnce === true ? [] : (record ?? []))),
       ({ run }) => displayName(run.playbook),
     ))
@@ -177,7 +176,7 @@ function listSuite(done: readonly RunDone[], { playbooks = [] }: Printing): Suit
 async function countOutcomes({ runs }: Suite): Promise<Text> {
   const { pickWorstRuns } = await import("../../report/opening/many-runs.ts");
   const drills = pickWorstRuns(runs);
-  const counts = [...groupBy(drills, ({ status }) => status)].map(
+  const counts = [...Map.groupBy(drills, ({ status }) => status)].map(
     ([status, same]) => say`${same.length} ${STATUS_TEXT[status]}{@runs}`,
   );
   return say`${counted(drills.length, "playbook")}: ${listNames(counts)}`;

@@ -8,7 +8,6 @@ import {
 } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { deferred } from "../../util/deferred.ts";
 import { connectEtcd, type EtcdClients } from "./client.ts";
 
 const UNIMPLEMENTED = "12";
@@ -17,10 +16,10 @@ let clients: EtcdClients;
 let answering: boolean;
 let pings: number;
 let session: ServerHttp2Session | null;
-let called = deferred<null>();
+let called = Promise.withResolvers<null>();
 
 beforeEach(async () => {
-  [answering, pings, session, called] = [true, 0, null, deferred<null>()];
+  [answering, pings, session, called] = [true, 0, null, Promise.withResolvers<null>()];
   server = createServer();
   server.on("session", (opened) => {
     session = opened;
@@ -37,7 +36,7 @@ beforeEach(async () => {
         { endStream: true },
       );
   });
-  const listening = deferred<null>();
+  const listening = Promise.withResolvers<null>();
   server.listen(0, "127.0.0.1", () => listening.resolve(null));
   await listening.promise;
   const { port } = server.address() as AddressInfo;
@@ -59,7 +58,7 @@ afterEach(() => {
  * Waits for the client to answer a ping, which means that everything it sent earlier has arrived.
  */
 async function flushClient(): Promise<void> {
-  const answered = deferred<null>();
+  const answered = Promise.withResolvers<null>();
   session?.ping(() => answered.resolve(null));
   await answered.promise;
 }

@@ -4,7 +4,7 @@
 import type { HistoryPage, KeyEvent } from "../../core/etcd/key-history.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
-import { unlessAborted } from "../../util/deferred.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 import type { MemberClient } from "./client.ts";
 
 /** A busy cluster's backlog comes in batches of 1000 revisions, with their values. */

@@ -3,7 +3,7 @@ import { errorLine } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import type { MetricsPage } from "../../core/target/metrics.ts";
-import { unlessAborted } from "../../util/deferred.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 
 /** Timeout per page. An API server in a large cluster takes seconds to render its own. */
 export const METRICS_MS = 15_000;

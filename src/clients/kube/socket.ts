@@ -2,7 +2,6 @@
 import type { IncomingMessage } from "node:http";
 import type { Agent } from "node:https";
 import type { WebSocket } from "ws";
-import { deferred } from "../../util/deferred.ts";
 
 export interface SocketOptions {
   readonly agent: Agent;
@@ -21,7 +20,7 @@ export async function dialSocket(
 ): Promise<WebSocket | IncomingMessage> {
   const { WebSocket } = await import("ws");
   signal.throwIfAborted();
-  const answered = deferred<WebSocket | IncomingMessage>();
+  const answered = Promise.withResolvers<WebSocket | IncomingMessage>();
   const socket = new WebSocket(url, [protocol], {
     agent,
     headers: { ...headers, "User-Agent": "firedrill" },

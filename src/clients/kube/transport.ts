@@ -9,8 +9,8 @@ import type { KubeConnection } from "../../core/kube/client.ts";
 import { proxyFor, proxyName } from "../../system/proxy.ts";
 import { say } from "../../text/say.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";
-import { deferred, unlessAborted } from "../../util/deferred.ts";
 import { isObject, parseJson } from "../../util/json.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 import { agentFor, certificateHost, closeIdle } from "./agents.ts";
 import {
   type KubeCredentialSource,
@@ -115,7 +115,7 @@ export function openTransport(
     const agent = await getAgent(url, credentials);
     signal.throwIfAborted();
     const payload = body === undefined ? undefined : JSON.stringify(body);
-    const answered = deferred<IncomingMessage>();
+    const answered = Promise.withResolvers<IncomingMessage>();
     const sent = httpsRequest(
       {
         agent,

@@ -2,7 +2,6 @@
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { compareText } from "../../util/compare.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { createError } from "../errors.ts";
 import type { KubeClient } from "../kube/client.ts";
 import { selectorMatches } from "../kube/label-selector.ts";
@@ -121,7 +120,7 @@ export function groupWorkloads({
   pods,
   controllers,
 }: ClusterObjects): readonly AppWorkload[] {
-  const byNamespace = groupBy(services, ({ metadata }) => metadata.namespace);
+  const byNamespace = Map.groupBy(services, ({ metadata }) => metadata.namespace);
   const describe = (name: string, own: readonly Pod[]): AppWorkload => ({
     name,
     controller: controllers.find((each) => own.some((pod) => controls(each, pod))),
@@ -132,9 +131,9 @@ export function groupWorkloads({
       own.some((pod) => routesTo(service, pod)),
     ),
   });
-  return [...groupBy(pods.filter(isLasting), podWorkloadName)]
+  return [...Map.groupBy(pods.filter(isLasting), podWorkloadName)]
     .flatMap(([name, namesakes]) =>
-      [...groupBy(namesakes, findPodKind)]
+      [...Map.groupBy(namesakes, findPodKind)]
         .map(([kind, own]) => ({ kind, own, workload: describe(name, own) }))
         .filter(({ own, workload }) => isServed(workload) || !own.every(isHookPod))
         .toSorted(
@@ -189,7 +188,7 @@ export function routesTo(service: Service, pod: Pod): boolean {
 
 /** A mistake in a selector would otherwise take its workload out of the drill, which then passes. */
 function refuseEmptyServices(services: readonly Service[], pods: readonly Pod[]): void {
-  const byNamespace = groupBy(pods, ({ metadata }) => metadata.namespace);
+  const byNamespace = Map.groupBy(pods, ({ metadata }) => metadata.namespace);
   const empty = services
     .filter((service) => hasSelector(service) && !isHeadless(service))
     .filter((service) => clientPorts(service).length > 0)

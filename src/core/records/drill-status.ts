@@ -2,7 +2,6 @@
 import { sentence } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import type { Outcome } from "../outcome.ts";
 
 /** The status of one drill, among several that were to run. */
@@ -27,7 +26,7 @@ export function tallyDrills(
   const others = drills.filter(({ status }) => status !== "passed");
   const passed = say`${drills.length - others.length} of ${counted(drills.length, "drill")} passed`;
   const rest = [
-    ...[...groupBy(others, ({ status }) => status)].map(
+    ...[...Map.groupBy(others, ({ status }) => status)].map(
       ([status, same]) => say`${same.length} ${STATUS_TEXT[status]}{@runs}`,
     ),
     ...(leftOut === 0 ? [] : [say`${leftOut} more can't run on this cluster`]),

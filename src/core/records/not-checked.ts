@@ -2,7 +2,6 @@
 
 import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 
 /** The most serious first, because a short line shows only the first groups. */
 export const NOT_CHECKED_KINDS = [
@@ -34,7 +33,7 @@ const MAX_GROUPS_SHOWN = 6;
 export function groupNotChecked(all: readonly NotChecked[]): readonly NotChecked[] {
   return NOT_CHECKED_KINDS.flatMap((kind) => {
     const own = all.filter((each) => each.kind === kind && each.names.length > 0);
-    return [...groupBy(own, ({ of }) => of)].map(([of, same]) => ({
+    return [...Map.groupBy(own, ({ of }) => of)].map(([of, same]) => ({
       kind,
       ...(of !== undefined && { of }),
       names: [...new Set(same.flatMap(({ names }) => names))],

@@ -171,9 +171,7 @@ function isOnlyTuning(name: string, text: string, settings: readonly Values[]): 
 }
 
 function mentions(setting: string, text: string): boolean {
-  return new RegExp(`(?<![A-Za-z0-9])${text.replace(/[^\w]/g, "\\$&")}(?![A-Za-z0-9])`).test(
-    setting,
-  );
+  return new RegExp(`(?<![A-Za-z0-9])${RegExp.escape(text)}(?![A-Za-z0-9])`).test(setting);
 }
 
 /** "b, a" and "a,b" are the same namespaces, or the same selector. */

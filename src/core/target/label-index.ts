@@ -1,4 +1,3 @@
-import { groupBy } from "../../util/group-by.ts";
 import { memoize } from "../../util/memoize.ts";
 import { selectorMatches } from "../kube/label-selector.ts";
 import type { LabelSelector } from "../kube/objects.ts";
@@ -14,7 +13,7 @@ interface Labelled {
 export function indexByLabels<T extends Labelled>(
   items: readonly T[],
 ): (selector: LabelSelector | undefined) => readonly T[] {
-  const groupByValue = memoize((key: string) => groupBy(items, ({ labels }) => labels[key]));
+  const groupByValue = memoize((key: string) => Map.groupBy(items, ({ labels }) => labels[key]));
   const countItems = (groups: readonly (readonly T[])[]): number =>
     groups.reduce((sum, group) => sum + group.length, 0);
   return (selector) => {

@@ -2,7 +2,6 @@
 // not considered, so a pod that passes may still stay Pending.
 import { z } from "zod";
 import { type Message, say } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { memoize } from "../../util/memoize.ts";
 import { getObjects, getPath } from "../kube/api-signs.ts";
 import { isBeingDeleted } from "../kube/deletion.ts";
@@ -133,8 +132,8 @@ export function indexBarriers(
   pods: readonly PlacedPod[],
 ): (pod: PlacedPod) => Barrier | null {
   const live = pods.filter((pod) => !pod.leaving && !isFinishedPhase(pod.phase));
-  const byNode = groupBy(live, ({ node }) => node);
-  const byNamespace = groupBy(live, ({ namespace }) => namespace);
+  const byNode = Map.groupBy(live, ({ node }) => node);
+  const byNamespace = Map.groupBy(live, ({ namespace }) => namespace);
   const byName = new Map(nodes.map((node) => [node.metadata.name, node]));
   const open = nodes.filter(takesPods);
   const podsOn = (node: Node): readonly PlacedPod[] => byNode.get(node.metadata.name) ?? [];
@@ -264,7 +263,7 @@ function countDomains(scope: SpreadScope, nodes: readonly Node[]): Domains {
       (affinity === null || isSelected(affinity, node)) &&
       (tolerations === null || (takesPods(node) && isTolerated({ tolerations }, node))),
   );
-  const domains = [...groupBy(counted, (node) => domainName(scope, node)).values()];
+  const domains = [...Map.groupBy(counted, (node) => domainName(scope, node)).values()];
   const lone = domains.filter(({ length }) => length === 1).flat();
   return {
     count: domains.length,
@@ -279,7 +278,7 @@ function limitSkew(
   { count, byNode, loneNodes }: Domains,
   peers: readonly Node[],
 ): NodeFilter {
-  const occupied = groupBy(
+  const occupied = Map.groupBy(
     peers.filter((node) => byNode.has(node)),
     (node) => byNode.get(node),
   );

@@ -1,7 +1,6 @@
 // Computes how long pods stay bound to an unreachable node, from their own tolerations rather than
 // the API server's default.
 
-import { groupBy } from "../../util/group-by.ts";
 import type { Pod, Toleration } from "../kube/objects.ts";
 
 const UNREACHABLE = "node.kubernetes.io/unreachable";
@@ -11,7 +10,7 @@ const UNREACHABLE = "node.kubernetes.io/unreachable";
  * without pods.
  */
 export function describeTolerations(pods: readonly Pod[]): string | null {
-  const counted = groupBy(pods, ({ spec }) => toleratedSeconds(spec?.tolerations ?? []));
+  const counted = Map.groupBy(pods, ({ spec }) => toleratedSeconds(spec?.tolerations ?? []));
   const groups = [...counted].map(([seconds, { length }]) => ({ seconds, count: length }));
   const sorted = groups.toSorted((a, b) => b.count - a.count || a.seconds - b.seconds);
   if (sorted.length === 0) return null;

@@ -18,7 +18,6 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
@@ -188,7 +187,7 @@ async function listExpectedRecovery(context: ReadContext): Promise<ExpectedRecov
     ),
   );
   return {
-    workloads: [...groupBy(standing, podOwnerName)]
+    workloads: [...Map.groupBy(standing, podOwnerName)]
       .map(([name, { length }]) => ({ name, pods: length }))
       .toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     webhooks: closed.flatMap(({ name, clientConfig }) => {

@@ -11,7 +11,6 @@ import { recordField } from "../../core/records/recorded.ts";
 import { membersOn } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { requireKube } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -201,7 +200,7 @@ export const containerKill = defineDrill({
 
 /** With no grace period at all, a StatefulSet would start the new pod beside the old one. */
 function planReplacement(pods: readonly ReplacedPod[]): readonly Op[] {
-  return [...groupBy(pods, ({ namespace }) => namespace)].map(([namespace, own]) => ({
+  return [...Map.groupBy(pods, ({ namespace }) => namespace)].map(([namespace, own]) => ({
     op: "kube.deletePods",
     namespace,
     pods: own.map(({ name, uid }) => ({ name, uid })),

@@ -7,7 +7,6 @@ import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
 import type { NetworkInUse } from "../../core/kube/traffic.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { networkMatcher } from "../../util/net/ip.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import { requireMachines } from "../shared/nodes.ts";
@@ -65,7 +64,7 @@ export async function describeUsers(
   const isNamed = networkMatcher(dependency.addresses.filter((each) => !each.endsWith("/0")));
   const isDependency = (host: string): boolean => dependency.names.includes(host) || isNamed(host);
   const running = pods.filter((pod) => !isFiredrillObject(pod) && pod.status?.phase === "Running");
-  const workloads = [...groupBy(running, podOwnerName)].flatMap(([owner, own]) => {
+  const workloads = [...Map.groupBy(running, podOwnerName)].flatMap(([owner, own]) => {
     const containers = own.flatMap(({ spec }): readonly Container[] => [
       ...(spec?.initContainers ?? []),
       ...(spec?.containers ?? []),

@@ -19,7 +19,6 @@ import {
 } from "../../core/target/placement.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import {
   LIST_WITHIN_MS,
   listNodePods,
@@ -79,7 +78,7 @@ export async function chooseNode(
   const load = classifyPods(await listNodePods(context, node.metadata.name), judge);
   if (load.refuse.length > 0) refuse(node.metadata.name, load.refuse, context.settable);
   const findBarrier = indexBarriers(nodes, pods.map(toPlacedPod));
-  const stranded = [...groupBy(load.evict, (pod) => findBarrier(toPlacedPod(pod)))].flatMap(
+  const stranded = [...Map.groupBy(load.evict, (pod) => findBarrier(toPlacedPod(pod)))].flatMap(
     ([barrier, alike]) => (barrier === null ? [] : [{ barrier, pods: alike.map(objectName) }]),
   );
   return { node, load, stranded };
@@ -98,7 +97,7 @@ async function findBusiestNode(
   const able = nodes.filter(takesPods);
   // Ignore canaries: they start after planning, and the run must pick the same node as the plan.
   const userPods = pods.filter(({ metadata }) => metadata.labels?.[RUN_LABEL] === undefined);
-  const byNode = groupBy(userPods, (pod) => pod.spec?.nodeName ?? "");
+  const byNode = Map.groupBy(userPods, (pod) => pod.spec?.nodeName ?? "");
   const loads = able.map((node) => ({
     node,
     load: classifyPods(byNode.get(node.metadata.name) ?? [], judge),

@@ -5,7 +5,6 @@ import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
 
@@ -90,7 +89,7 @@ function findBlocker(pods: BlockedPods): Pick<Proof, "code"> {
 
 /** "pods: reason" for each reason in the drain's evidence. */
 function describeBlockedPods(pods: BlockedPods): readonly Text[] {
-  return [...groupBy(pods, (pod) => String(pod["why"]))].map(
+  return [...Map.groupBy(pods, (pod) => String(pod["why"]))].map(
     ([why, same]) =>
       say`${abbreviateList(
         same.map((each) => String(each["pod"])),

@@ -14,7 +14,6 @@ import { isWorkloadPod } from "../../core/records/reach.ts";
 import type { AtRisk } from "../../core/target/at-risk.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { counted, type Message, oneOrMany, say } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { componentsWithRole } from "../shared/component-view.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import type { NodesInventory } from "../shared/nodes.ts";
@@ -112,7 +111,7 @@ function workloadRows(lost: readonly string[], { pods, services }: Objects): rea
   const outside = services.filter(
     ({ spec }) => spec?.type === "LoadBalancer" || spec?.type === "NodePort",
   );
-  const owned = groupBy(pods.filter(isWorkloadPod), podOwnerName);
+  const owned = Map.groupBy(pods.filter(isWorkloadPod), podOwnerName);
   const rows = [...owned].flatMap(
     ([name, mine]): readonly { readonly isEntry: boolean; readonly stands: AtRisk }[] => {
       if (!mine.every(({ spec }) => lost.includes(spec?.nodeName ?? ""))) return [];
@@ -145,7 +144,7 @@ function workloadRows(lost: readonly string[], { pods, services }: Objects): rea
 /** Claims used by pods on the lost nodes. */
 function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects): readonly AtRisk[] {
   const others = nodes.filter(({ metadata }) => !lost.includes(metadata.name));
-  const used = groupBy(
+  const used = Map.groupBy(
     pods
       .filter(({ spec }) => lost.includes(spec?.nodeName ?? ""))
       .flatMap((pod) =>

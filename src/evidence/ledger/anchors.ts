@@ -9,7 +9,6 @@ import { readRedactionMark } from "../../core/records/redaction-mark.ts";
 import type { LedgerEntry } from "../../journal/ledger-chain.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import type { LedgerRead } from "./read.ts";
 
@@ -122,7 +121,7 @@ export interface MissingRun {
 /** Compares a ledger with the anchors of the runs beside it. */
 export function checkAgainstRuns(ledger: Pick<LedgerRead, "lines">, anchors: Anchors): LedgerCheck {
   const byDigest = new Map(ledger.lines.map(({ digest, entry }) => [digest, entry]));
-  const byRun = groupBy(
+  const byRun = Map.groupBy(
     ledger.lines.map(({ entry }) => entry),
     ({ run }) => run,
   );

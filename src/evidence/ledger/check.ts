@@ -4,7 +4,6 @@ import { basename } from "node:path";
 import { CRLF_PROBLEM } from "../../core/line-ends.ts";
 import type { LedgerChecked } from "../../report/history/ledger-text.ts";
 import { counted, type Message, say } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { isWithin } from "../../util/period.ts";
 import { redactionCaveats } from "../verify/ledger.ts";
 import { checkAgainstRuns, readAnchors } from "./anchors.ts";
@@ -30,7 +29,7 @@ export function checkLedger(
   const all = [...ledger.problems, ...problems, ...headProblem(ledger, head)];
   const period = readPackPeriod(reportsDir);
   const hasFolders = anchors.runs.length > 0 || period !== null;
-  const groups = groupBy(hasFolders ? withoutFolder : [], ({ startedAt }) => {
+  const groups = Map.groupBy(hasFolders ? withoutFolder : [], ({ startedAt }) => {
     if (period !== null && !isWithin(period, startedAt)) return "outside";
     return startedAt < since ? "earlier" : "missing";
   });

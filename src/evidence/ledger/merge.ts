@@ -16,7 +16,6 @@ import {
 import { type Message, say } from "../../text/say.ts";
 import { compareText } from "../../util/compare.ts";
 import { sha256 } from "../../util/digest.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 
 interface MergedLine {
@@ -51,7 +50,7 @@ export function readMerged(
   redacted = false,
 ): Pick<Chain, "lines" | "head" | "problems" | "redactedLines"> {
   const { merged, problems, head, redactedLines } = unwrap(text, redacted);
-  const bySource = groupBy(merged, ({ source }) => source);
+  const bySource = Map.groupBy(merged, ({ source }) => source);
   const chains = [...bySource].map(([source, merged]) =>
     readSourceChain(
       source,
@@ -142,7 +141,7 @@ function splitSources(
   if (isMerged(input.text)) {
     const { merged, problems: found } = unwrap(input.text);
     problems.push(...found.map((what): Message => say`${input.name}: ${what}`));
-    return [...groupBy(merged, ({ source }) => source)].map(([source, lines]) => [
+    return [...Map.groupBy(merged, ({ source }) => source)].map(([source, lines]) => [
       source,
       lines.map(({ line }) => line),
     ]);

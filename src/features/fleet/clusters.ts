@@ -4,7 +4,6 @@ import type { KubeClient } from "../../core/kube/client.ts";
 import { ENVIRONMENTS, type Environment } from "../../core/target/environment.ts";
 import { clusterType } from "../../targets/profile/type.ts";
 import { say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { CALL, retryDuringOutage } from "./management.ts";
 import {
   type Endpoint,
@@ -105,7 +104,7 @@ export async function listClusters(
 function dedupeClusters(found: readonly Found[]): ClusterListing {
   const place = ({ cluster }: Found): string => `${cluster.namespace}/${cluster.secret}`;
   const dropped = new Map<string, Text>();
-  for (const [name, same] of groupBy(found, ({ cluster }) => cluster.name))
+  for (const [name, same] of Map.groupBy(found, ({ cluster }) => cluster.name))
     if (same.slice(1).some(({ endpoint }) => !isSameServer(endpoint, same[0]?.endpoint ?? null)))
       dropped.set(
         name,
@@ -113,7 +112,7 @@ function dedupeClusters(found: readonly Found[]): ClusterListing {
       );
   const notes: Text[] = [];
   const clusters: FleetCluster[] = [];
-  for (const atServer of groupBy(
+  for (const atServer of Map.groupBy(
     found,
     ({ endpoint, cluster }) => endpoint?.server ?? cluster.name,
   ).values()) {

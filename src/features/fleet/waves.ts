@@ -7,7 +7,6 @@ import type { KubeObject, OwnerReference, Pod } from "../../core/kube/objects.ts
 import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { say, type Text } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { parseJson } from "../../util/json.ts";
 import { pollAtLeastOnce } from "../../util/poll.ts";
 import type { FleetCluster } from "./clusters.ts";
@@ -31,10 +30,12 @@ export function assignWaves(
   const patterns = waves.map(
     (names) => new RegExp(`^(${names.map((name) => name.replace(/\*+/g, ".*")).join("|")})$`),
   );
-  const groups = groupBy(clusters, ({ name }) =>
+  const groups = Map.groupBy(clusters, ({ name }) =>
     patterns.findIndex((pattern) => pattern.test(name)),
   );
-  const rest = groupBy(groups.get(-1) ?? [], (_cluster, index) => Math.floor(index / MAX_IN_JOB));
+  const rest = Map.groupBy(groups.get(-1) ?? [], (_cluster, index) =>
+    Math.floor(index / MAX_IN_JOB),
+  );
   return [...waves.map((_names, index) => groups.get(index) ?? []), ...rest.values()];
 }
 

@@ -6,7 +6,6 @@ import type { RunEvent } from "../../core/records/event.ts";
 import { historyName, lastingTarget } from "../../core/records/subject.ts";
 import { SUMS_FILE } from "../../evidence/sums.ts";
 import { type LedgerEntry, readChain } from "../../journal/ledger-chain.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { parseJson } from "../../util/json.ts";
 import { readSummary } from "../audit/evidence/run-summary.ts";
 import { listExercises, readExercise } from "../exercises/journal/exercise-journal.ts";
@@ -39,7 +38,7 @@ export function listAttempts(
 ): readonly FiledAttempt[] {
   const common = { writer: filing.writer, ...(filing.round !== null && { round: filing.round }) };
   const entries = readChain(ledger).lines.map(({ entry }) => entry);
-  const runs = [...groupBy(entries, ({ run }) => run).values()].flatMap((lines) => {
+  const runs = [...Map.groupBy(entries, ({ run }) => run).values()].flatMap((lines) => {
     const [first] = lines;
     if (first === undefined) return [];
     const attempt = { ...common, ...runAttempt(join(reportsDir, first.run), first, lines, isOver) };

@@ -11,7 +11,6 @@ import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { isFolder } from "../../util/files/is-folder.ts";
 import { takeLock } from "../../util/files/kernel-lock.ts";
 import { makeFolder } from "../../util/files/make-folder.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { parseJson } from "../../util/json.ts";
 import { randomHex } from "../../util/random.ts";
 import type { Bucket } from "../buckets/clients/bucket.ts";
@@ -139,7 +138,7 @@ export function openOutbox(home: string, bucket: Bucket, filing: Filing): Outbox
       return send(isOver, signal);
     }
     const aheadMs = bucket.now().getTime() - wallNow().getTime();
-    for (const [name, all] of aside === null ? groupBy(filed, (each) => each.cluster) : []) {
+    for (const [name, all] of aside === null ? Map.groupBy(filed, (each) => each.cluster) : []) {
       const attempts = all.map(({ attempt }) => ({
         ...attempt,
         at: new Date(Date.parse(attempt.at) + aheadMs).toISOString(),

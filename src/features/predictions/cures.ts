@@ -4,7 +4,6 @@
 
 import { joinTexts } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { type Answered, answerWorkload } from "./answer.ts";
 import {
   hardSpreadRules,
@@ -229,7 +228,7 @@ function listModels({ scenario }: Setup, { nodes }: Supply): readonly (readonly 
     .toSorted(
       (a, b) => a.taints.length - b.taints.length || allocatable(b, "cpu") - allocatable(a, "cpu"),
     );
-  const largest = [...groupBy(bySize, nodePool).values()].flatMap((pool) => pool.slice(0, 1));
+  const largest = [...Map.groupBy(bySize, nodePool).values()].flatMap((pool) => pool.slice(0, 1));
   return [
     own,
     ...largest
@@ -310,7 +309,7 @@ function listSpareNodes(
 
 function describeSpareNodes(nodes: readonly SpareNode[]): Text {
   const groups = [
-    ...groupBy(nodes, (node) => `${nodePool(node) ?? node.like} ${nodeZone(node)}`).values(),
+    ...Map.groupBy(nodes, (node) => `${nodePool(node) ?? node.like} ${nodeZone(node)}`).values(),
   ];
   const parts = groups.map((group) => {
     const [pool, zone] = [nodePool, nodeZone].map((read) => group.map(read)[0]);

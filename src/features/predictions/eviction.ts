@@ -3,7 +3,6 @@
 import { tolerates } from "../../core/target/obstacles.ts";
 import { isOlderMinor } from "../../core/versions.ts";
 import { parseDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { nodeZone, type SourceNode, type SourcePod } from "./cluster.ts";
 import { UNREACHABLE } from "./copy/objects.ts";
 
@@ -56,7 +55,7 @@ export function timeTaints(
   const gone = new Set(lost);
   const isDown = (node: SourceNode): boolean => gone.has(node) || !node.isReady;
   const counted = all.filter(({ labels }) => !(EXCLUDED in labels));
-  const zones = groupBy(counted, zoneKey);
+  const zones = Map.groupBy(counted, zoneKey);
   const isAllDown = counted.length > 0 && counted.every(isDown);
   const findRate = (zone: readonly SourceNode[]): number => {
     const down = zone.filter(isDown).length;
@@ -71,7 +70,7 @@ export function timeTaints(
   // One check sees the last heartbeat, one that it is too old, and the next one taints the node.
   const noticedMs = timers.graceMs + 3 * timers.checkEveryMs + (losesLeader ? TAKEOVER_MS : 0);
   return new Map(
-    [...groupBy(lost, zoneKey)].flatMap(([key, own]) => {
+    [...Map.groupBy(lost, zoneKey)].flatMap(([key, own]) => {
       const rate = findRate(zones.get(key) ?? []);
       const range: Range | null =
         rate <= 0 ? null : [fromMs, noticedMs + (1000 * (own.length - 1)) / rate];

@@ -1,6 +1,5 @@
 import { selectorMatches } from "../../core/kube/label-selector.ts";
 import type { KubeObject, LabelSelector } from "../../core/kube/objects.ts";
-import { groupBy } from "../../util/group-by.ts";
 
 export type SelectorLookup<T> = (pod: {
   readonly namespace: string;
@@ -15,7 +14,7 @@ export function indexBySelector<T extends KubeObject>(
   objects: readonly T[],
   getSelector: (object: T) => LabelSelector | undefined,
 ): SelectorLookup<T> {
-  const filed = groupBy(objects, (object) => {
+  const filed = Map.groupBy(objects, (object) => {
     const [label = []] = Object.entries(getSelector(object)?.matchLabels ?? {});
     return `${object.metadata.namespace ?? ""} ${label.join("=")}`;
   });

@@ -3,7 +3,6 @@
 
 import { isOlderMinor } from "../../core/versions.ts";
 import { say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { type Autoscaler, listAutoscalers } from "./autoscalers.ts";
 import {
   type Budget,
@@ -77,7 +76,7 @@ export function indexCluster(snapshot: Snapshot, schedulerVersion: string): Clus
     persistentvolumeclaims: [...new Set(used.map(({ claim }) => claim))],
     persistentvolumes: [...new Set(used.map(({ volume }) => volume))],
   };
-  const unready = groupBy(
+  const unready = Map.groupBy(
     source.pods.filter(({ isReady }) => !isReady),
     ({ workload }) => workload,
   );
@@ -86,8 +85,8 @@ export function indexCluster(snapshot: Snapshot, schedulerVersion: string): Clus
     snapshot,
     objects,
     nodes,
-    podsByNode: groupBy(pods, ({ node }) => node),
-    podsByWorkload: groupBy(
+    podsByNode: Map.groupBy(pods, ({ node }) => node),
+    podsByWorkload: Map.groupBy(
       pods.filter(({ component }) => component === null),
       ({ workload }) => workload,
     ),

@@ -1,5 +1,4 @@
 // Works out how a pod's volume claims limit its move to another node, for predictions.
-import { groupBy } from "../../util/group-by.ts";
 import type { Claim, Objects, SourcePod, Volume } from "./cluster.ts";
 
 export interface Volumes {
@@ -25,7 +24,7 @@ export function indexVolumes({
     persistentvolumeclaims.map((claim) => [`${claim.namespace}/${claim.name}`, claim]),
   );
   const attached = new Set(nodes.flatMap((node) => node.attached));
-  const users = groupBy(
+  const users = Map.groupBy(
     pods.flatMap(({ namespace, claims: own }) =>
       [...new Set(own)].map((name) => `${namespace}/${name}`),
     ),

@@ -2,7 +2,6 @@
 
 import { selectorMatches } from "../../core/kube/label-selector.ts";
 import { selectsLabels } from "../../core/kube/service-selector.ts";
-import { groupBy } from "../../util/group-by.ts";
 import type { Admission, Objects, SourcePod, Webhook } from "./cluster.ts";
 
 export interface ServedWebhook extends Webhook {
@@ -36,7 +35,7 @@ export function listWebhooks(objects: Objects): readonly GuardingWebhook[] {
  * read.
  */
 export function indexWebhooks(objects: Objects): readonly ServedWebhook[] {
-  const ready = groupBy(
+  const ready = Map.groupBy(
     objects.pods.filter(({ isReady }) => isReady),
     ({ namespace }) => namespace,
   );

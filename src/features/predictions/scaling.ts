@@ -1,7 +1,6 @@
 // Predicts which nodes the cluster's autoscalers could still add after a loss or drain of nodes.
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import type { Autoscaler } from "./autoscalers.ts";
 import { nodePool, nodeZone, type SourceNode } from "./cluster.ts";
 import { listSurvivors } from "./departures.ts";
@@ -45,7 +44,7 @@ function listKnownSupplies(
   const active = [...nodes].filter((node) => !halted.has(node));
   const zones = listSurvivingZones(setup);
   const zonesByPool = new Map(
-    [...groupBy(active, nodePool)].map(
+    [...Map.groupBy(active, nodePool)].map(
       ([pool, members]) =>
         [pool, zones.filter((zone) => members.some((node) => nodeZone(node) === zone))] as const,
     ),

@@ -3,7 +3,6 @@ import { createError } from "../../core/errors.ts";
 import type { NodeFault } from "../../core/planning/node-fault.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { nodePool, nodeZone, type SourceNode } from "./cluster.ts";
 
 export interface Question {
@@ -56,7 +55,7 @@ function expandQuestion({ how, what }: Question, nodes: readonly SourceNode[]): 
   const [by = "", wanted] = resolveBareName(what, nodes).split(/=(.*)/);
   const grouping =
     GROUPINGS.get(by) ?? (({ labels }) => (Object.hasOwn(labels, by) ? labels[by] : undefined));
-  const groups = groupBy(nodes, grouping);
+  const groups = Map.groupBy(nodes, grouping);
   const all = [...groups]
     .flatMap(([name, own]) => (name === undefined ? [] : [{ how, by, name, nodes: own }]))
     .toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));

@@ -2,7 +2,6 @@
 // plane. A trial places the replacement pods in one order. More trials follow if the order may
 // change the result.
 import { tolerates } from "../../core/target/obstacles.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { dependsOnPods, type PodRules, type SourceNode, type SourcePod } from "./cluster.ts";
 import { isContested } from "./contest.ts";
 import type { Copy, Placement } from "./copy/copy.ts";
@@ -83,7 +82,7 @@ function orderWorkloads({ pods }: Departures): readonly (readonly SourcePod[])[]
         a.requests.cpu - b.requests.cpu ||
         a.requests.memory - b.requests.memory,
     );
-  return [...groupBy(replaced, ({ workload }) => workload).values()];
+  return [...Map.groupBy(replaced, ({ workload }) => workload).values()];
 }
 
 async function playOnce(

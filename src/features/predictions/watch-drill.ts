@@ -6,7 +6,7 @@ import { isPodHealthy } from "../../core/kube/pod-status.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { StepWatcher, WatchedRun } from "../../core/step-watcher.ts";
 import { every } from "../../util/clock.ts";
-import { deferred, unlessAborted } from "../../util/deferred.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 import type { PredictionEvent } from "./core/records.ts";
 import { podWorkload } from "./read/keep-pod.ts";
 
@@ -40,7 +40,7 @@ function countReplicas(kube: KubeClient, { record, nowMs }: WatchedRun): Counter
   /** The workload of each ready pod. */
   const pods = new Map<string, string>();
   const counts = new Map<string, number>();
-  const started = deferred<void>();
+  const started = Promise.withResolvers<void>();
   let changes: Counted["changes"][number][] = [];
   let links: Counted["links"][number][] = [];
   let [isConnected, wasListed] = [false, false];

@@ -3,7 +3,6 @@
 import { sentence } from "../../text/layout.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { stopsControlPlane } from "../predictions/control-plane-loss.ts";
 import type { Answer, PredictedLoss, WorkloadPrediction } from "../predictions/core/records.ts";
 import { describeCondition, describeCures, describeOutlook } from "../predictions/report/words.ts";
@@ -123,7 +122,7 @@ function groupBySubject<T>(
   const all = losses.flatMap((loss) =>
     list(loss).map(([name, item]) => ({ subject: `${loss.how}-${loss.by}/${name}`, item, loss })),
   );
-  return [...groupBy(all, ({ subject }) => subject)].map(([subject, own]) => ({
+  return [...Map.groupBy(all, ({ subject }) => subject)].map(([subject, own]) => ({
     subject,
     items: own.map(({ item }) => item),
     where: own.map(({ loss }) => loss),
@@ -218,7 +217,7 @@ function listUnknown(losses: readonly Loss[]): readonly Unchecked[] {
   const unknown = losses.flatMap(({ workloads }) =>
     workloads.filter(({ answer }) => answer === "unknown"),
   );
-  return [...groupBy(unknown, ({ because }) => messageText(because)).values()].map((alike) => {
+  return [...Map.groupBy(unknown, ({ because }) => messageText(because)).values()].map((alike) => {
     const names = abbreviateList([...new Set(alike.map(({ workload }) => workload))]);
     return { unchecked: say`no answer for ${names}: ${alike[0]?.because ?? ""}` };
   });

@@ -2,7 +2,6 @@
 // workload per instance.
 
 import { findController, ownerKey } from "../../core/kube/pod-owner.ts";
-import { groupBy } from "../../util/group-by.ts";
 import type { PodSummary, WorkloadSummary } from "./seen.ts";
 import { isPlaceholder, staysOnNode, workloadKey } from "./workloads.ts";
 
@@ -22,7 +21,7 @@ export function findReplicas(
   const lasting = pods.filter(
     (pod) => pod.owner !== null && !pod.runsToEnd && !staysOnNode(pod) && !isPlaceholder(pod),
   );
-  const owned = [...groupBy(lasting, ownerKey)].map(([key, own]) => {
+  const owned = [...Map.groupBy(lasting, ownerKey)].map(([key, own]) => {
     const workload = byKey.get(key);
     const wanted =
       workload === undefined
@@ -42,7 +41,7 @@ export function findReplicas(
       family: parent === null ? key : `${parent}/${own[0]?.container ?? ""}`,
     };
   });
-  return [...groupBy(owned, ({ family }) => family)].map(([family, members]) => ({
+  return [...Map.groupBy(owned, ({ family }) => family)].map(([family, members]) => ({
     key: members.length === 1 ? (members[0]?.key ?? family) : family,
     wanted: members.reduce((sum, { wanted }) => sum + wanted, 0),
     pods: members.flatMap((member) => member.pods),

@@ -7,7 +7,6 @@ import {
   type ServerErrorKind,
 } from "../../core/records/probe-error.ts";
 import { counted, say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { tallyRequests } from "../availability.ts";
 import type { Draft } from "../findings/draft.ts";
 import type { Collected } from "../fold/collect.ts";
@@ -84,7 +83,7 @@ const WORDS: Readonly<Record<Exclude<ServerErrorKind, "other">, { headline: Text
   };
 
 export const findRejections: FindCauses = (collected, evidence) => {
-  const byKind = groupBy(listProbeErrors(collected), ({ probe, kind }) => `${kind} ${probe}`);
+  const byKind = Map.groupBy(listProbeErrors(collected), ({ probe, kind }) => `${kind} ${probe}`);
   return evidence.windows
     .filter(({ isFault }) => isFault)
     .flatMap((window) =>

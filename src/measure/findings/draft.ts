@@ -2,7 +2,6 @@
 // drafts, and those about the same event are merged into one finding.
 import type { Finding, Remedy } from "../../core/records/finding.ts";
 import { messageText, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 
 /** A finding before it is merged with others, and before its next step is worked out. */
 export interface Draft
@@ -36,7 +35,7 @@ export const WEIGHT = { repair: 8, outage: 6, result: 4, service: 2, other: 0, l
 
 /** One draft for each event. The first keeps its fields, and the others fill its gaps. */
 export function mergeDrafts(ranked: readonly Draft[]): readonly Draft[] {
-  const events = groupBy(ranked, ({ event, what }) => event ?? messageText(what));
+  const events = Map.groupBy(ranked, ({ event, what }) => event ?? messageText(what));
   return [...events.values()].map((same) => same.reduce(fillGaps));
 }
 

@@ -9,7 +9,6 @@ import type { ObjectiveResult, StepResult } from "../../core/records/record.ts";
 import { sentence, storedEnglish } from "../../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { costsQuorum, timeLostQuorum } from "../causes/quorum.ts";
 import { describeUndoing, timeAfterRepair } from "../credit/until-undo.ts";
 import type { Collected } from "../fold/collect.ts";
@@ -92,7 +91,7 @@ function pickOnePerOrdinal(
     return index >= 0 ? index : sufferers.length + Number(!isService);
   };
   const ranked = all.toSorted((a, b) => rank(a) - rank(b) || b.durationMs - a.durationMs);
-  return [...groupBy(ranked, ({ ordinal }) => ordinal).values()]
+  return [...Map.groupBy(ranked, ({ ordinal }) => ordinal).values()]
     .flatMap((same) => same.slice(0, 1))
     .toSorted((a, b) => a.ordinal - b.ordinal);
 }

@@ -7,7 +7,6 @@ import { sentence, storedEnglish } from "../../text/layout.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { describeUntilUndo } from "../credit/until-undo.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
@@ -38,7 +37,7 @@ export function harmDrafts(harms: readonly Settled[], run: HarmedRun): readonly 
   const nameSufferer = ({ subject }: Settled): string =>
     findOwnSubject(subject, collected) ?? declaredProbe(subject);
   // One outage reaches several probes.
-  const events = groupBy(
+  const events = Map.groupBy(
     open.toSorted((a, b) => b.durationMs - a.durationMs),
     (harm, index) => (isInterruption(harm) ? `${harm.step} ${harm.status}` : index),
   );

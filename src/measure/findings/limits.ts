@@ -4,7 +4,6 @@ import { isServiceRto } from "../../core/objective.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import type { Collected } from "../fold/collect.ts";
 import { limitStrain, limitUsage } from "../fold/limit-usage.ts";
 import { isLoss, isOutage, isService } from "../fold/verdict.ts";
@@ -33,7 +32,7 @@ export function limitDrafts(
     result,
     name: nameObjective(result.spec, evidence),
   }));
-  const namesakes = groupBy(named, ({ name }) => messageText(name));
+  const namesakes = Map.groupBy(named, ({ name }) => messageText(name));
   return named.map(({ result, name }): Draft => {
     const { spec, verdict, because, remedy, measuredValue } = result;
     const alike = (namesakes.get(messageText(name)) ?? []).map((each) => each.result);

@@ -8,7 +8,6 @@ import { storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import type { Opinion } from "../judges/run-judge.ts";
 import { runnerTimelines } from "../samples/trusted-series.ts";
 import { overlapMs } from "../spans.ts";
@@ -69,7 +68,7 @@ function probeLimits(
   objectives: readonly ObjectiveResult<Text>[],
 ): readonly Text[] {
   const limits: Text[] = [];
-  const byProbe = [...groupBy(probes, ({ probe }) => probe).values()];
+  const byProbe = [...Map.groupBy(probes, ({ probe }) => probe).values()];
   if (byProbe.length === 0)
     limits.push(say`No probe ran: nothing is known about service during the drill.`);
   const wanted = new Set(objectives.flatMap(({ spec }) => spec.probes));
@@ -81,7 +80,10 @@ function probeLimits(
   );
   if (absent.length > 0) limits.push(say`Probe ${quotedList(absent)} took no samples.`);
   // Probes with the same limits share a sentence.
-  for (const alike of groupBy(byProbe, ([row]) => `${row?.everyMs} ${row?.deadlineMs}`).values()) {
+  for (const alike of Map.groupBy(
+    byProbe,
+    ([row]) => `${row?.everyMs} ${row?.deadlineMs}`,
+  ).values()) {
     const row = alike[0]?.[0];
     if (row === undefined) continue;
     const names = alike.flatMap(([each]) => each?.probe ?? []);
@@ -96,7 +98,7 @@ function probeLimits(
       endpoints: rows.map(({ endpoint }) => endpoint).filter((endpoint) => endpoint !== "any"),
     }))
     .filter(({ endpoints }) => endpoints.length > 1);
-  for (const alike of groupBy(many, (each) => each.endpoints.join()).values()) {
+  for (const alike of Map.groupBy(many, (each) => each.endpoints.join()).values()) {
     const endpoints = listNames(alike[0]?.endpoints ?? []);
     const names = alike.map(({ probe }) => probe);
     limits.push(

@@ -8,7 +8,6 @@ import type { Recovery, StepResult } from "../../core/records/record.ts";
 import { recordedProblem, recordedText } from "../../core/records/recorded.ts";
 import { measuresCluster } from "../../core/records/run-started.ts";
 import { say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { listInterventions } from "../credit/list-interventions.ts";
 import { findRepair } from "../credit/team-repair.ts";
 import { applicationTimelines, findMeasurer } from "../layers.ts";
@@ -42,7 +41,7 @@ export function measureRun(collected: Collected): MeasuredRun {
     ),
   );
   const byProbe = new Map(
-    [...groupBy(trusted, ({ probe }) => probe)].map(([probe, own]) => [
+    [...Map.groupBy(trusted, ({ probe }) => probe)].map(([probe, own]) => [
       probe,
       probeRows(own, collected),
     ]),

@@ -4,7 +4,6 @@
 import { isServiceRto } from "../../core/objective.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import type { Ender, FaultImpact, Interruption } from "../../core/records/fault-impact.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { wasFailingAt } from "../credit/interventions.ts";
 import { type Episode, traceCourse } from "../episodes.ts";
 import type { Collected } from "../fold/collect.ts";
@@ -62,7 +61,7 @@ function listInterruptions(
     ),
   ];
   const serviceIds = new Set(ofService.map(identify));
-  const distinct = [...groupBy(all, identify).values()]
+  const distinct = [...Map.groupBy(all, identify).values()]
     .flatMap((same) => same.slice(0, 1))
     .map((each) => ({ ...each, isService: serviceIds.has(identify(each)) }));
   return numberAcrossProbes(distinct.toSorted((a, b) => a.fromMs - b.fromMs));

@@ -5,7 +5,7 @@ import type { ScriptResult, ShellSession } from "../../system/shell-session.ts";
 import { say } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
-import { type Deferred, deferred, unlessAborted } from "../../util/deferred.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 
 /** Opens and kills shells on a node. */
 export interface ShellSource {
@@ -29,7 +29,7 @@ export class SessionPool {
   #free: { readonly session: ShellSession; readonly sinceMs: number }[] = [];
   #all = new Set<ShellSession>();
   #opening = 0;
-  #waiting: Deferred<void>[] = [];
+  #waiting: PromiseWithResolvers<void>[] = [];
   #failed: { readonly error: unknown } | null = null;
   /** Incremented by `closeAll`; shells requested before that are discarded. */
   #era = 0;
@@ -133,7 +133,7 @@ export class SessionPool {
 
   /** Waits until a shell may be free; returns the error if opening one failed. */
   async #turn(signal: AbortSignal): Promise<{ readonly error: unknown } | null> {
-    const turn = deferred<void>();
+    const turn = Promise.withResolvers<void>();
     this.#waiting.push(turn);
     try {
       await unlessAborted(turn.promise, signal);

@@ -10,7 +10,6 @@ import type { OpOf } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { Residue } from "../../core/target/target.ts";
 import { counted, say } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import type { Json } from "../../util/json.ts";
 
 /** Deployments come before pods, which they would otherwise recreate. */
@@ -69,7 +68,7 @@ export async function findStrayCanaries(
       ({ metadata: { namespace } }) =>
         namespace === PROBES_NAMESPACE || !namespace?.startsWith("firedrill-"),
     );
-  return [...groupBy(strays, namespaceRunKey)].map(([place, items]) => {
+  return [...Map.groupBy(strays, namespaceRunKey)].map(([place, items]) => {
     const [namespace = "", run = ""] = place.split("/");
     return [namespace, run, items.length] as const;
   });

@@ -10,8 +10,6 @@ import {
   type UnfinishedRollout,
 } from "../../core/operations/workloads.ts";
 import { monoMs } from "../../util/clock.ts";
-import { deferred } from "../../util/deferred.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
 import { pollAtLeastOnce } from "../../util/poll.ts";
 import { beginRollout, type Restarted } from "./begin-rollout.ts";
@@ -58,7 +56,7 @@ export async function restartWorkloads(
   const rollouts: Promise<UnfinishedRollout | null>[] = [];
   const takeTurn = async (workload: Restarted): Promise<void> => {
     if (signal.aborted) return;
-    const turn = deferred<void>();
+    const turn = Promise.withResolvers<void>();
     const rollout = restartOne(workload, restart, turn.resolve).catch((error: unknown) => {
       failed.abort(error);
       return null;
@@ -66,7 +64,7 @@ export async function restartWorkloads(
     rollouts.push(rollout);
     await Promise.race([turn.promise, rollout]);
   };
-  const byPart = groupBy(op.workloads, ({ part }) => part ?? "server");
+  const byPart = Map.groupBy(op.workloads, ({ part }) => part ?? "server");
   for (const wave of [["server", "worker"], ["store"]] as const)
     await mapAtOnce(
       wave.flatMap((part) => byPart.get(part) ?? []),

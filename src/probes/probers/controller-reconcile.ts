@@ -4,7 +4,6 @@ import { canaryMeta, canaryNamespace, canaryPodSpec } from "../../core/kube/cana
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, Workload } from "../../core/kube/objects.ts";
 import { SAMPLE } from "../../core/probe.ts";
-import { deferred } from "../../util/deferred.ts";
 import { type Canary, type CanaryOwner, ROW_LABEL } from "./canary.ts";
 import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import { openLanes } from "./lanes.ts";
@@ -57,7 +56,7 @@ export function controllerReconcileProber(
   );
   return {
     sample: async (n) => {
-      const seen = deferred<void>();
+      const seen = Promise.withResolvers<void>();
       const waiter: Waiter = {
         generation: Number.POSITIVE_INFINITY,
         observed: 0,

@@ -3,7 +3,6 @@ import { classifyEtcdError, connectEtcd } from "../../clients/etcd/client.ts";
 import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
-import { deferred } from "../../util/deferred.ts";
 import { readEtcdError } from "../errors/read.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
@@ -22,7 +21,7 @@ export function etcdWatchProber(context: SampleContext): Prober {
   let writer = 0;
   let nextRevision = 0;
   let watch: Disposable | undefined;
-  const created = deferred<void>();
+  const created = Promise.withResolvers<void>();
 
   const open = (): void => {
     watch = watched.watch(`${context.key}/`, {

@@ -3,7 +3,6 @@
 import type { KubeClient, KubeQuery } from "../../core/kube/client.ts";
 import { type KubeObject, type KubeResource, objectName } from "../../core/kube/objects.ts";
 import { monoMs } from "../../util/clock.ts";
-import { deferred } from "../../util/deferred.ts";
 
 export interface Following<T> extends Disposable {
   /** Settles with the first list. */
@@ -31,7 +30,7 @@ export function follow<O extends KubeObject, T>(
   kube: KubeClient,
   options: FollowOptions<O, T>,
 ): Following<T> {
-  const first = deferred<void>();
+  const first = Promise.withResolvers<void>();
   let state = new Map<string, T>();
   let [lostAtMs, heardAtMs]: [number | null, number] = [null, monoMs()];
   let next: Disposable | null = null;

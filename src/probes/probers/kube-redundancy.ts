@@ -10,7 +10,6 @@ import type { Lease, Node } from "../../core/kube/objects.ts";
 import { WORKLOAD_KINDS } from "../../core/kube/workload-status.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { monoMs } from "../../util/clock.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { readApiStatus } from "../errors/read.ts";
 import { type Following, follow } from "./follow.ts";
 import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
@@ -66,8 +65,8 @@ export function kubeRedundancyProber(context: SampleContext, open: OpenKube = op
         if (leases === undefined) {
           const places = await findLeaderLeases(kube, { deadlineMs: leftMs() }, signal);
           // Another sample may have set this meanwhile, or the probe may have ended.
-          leases ??= [...groupBy(places, ({ namespace }) => namespace)].map(([namespace, own]) =>
-            followLeases(kube, namespace, own, context),
+          leases ??= [...Map.groupBy(places, ({ namespace }) => namespace)].map(
+            ([namespace, own]) => followLeases(kube, namespace, own, context),
           );
         }
         const followed = [...leases, nodes, workloads];

@@ -6,7 +6,6 @@ import { isBeingDeleted } from "../../core/kube/deletion.ts";
 import { findCondition, type KubeObject, type Pod } from "../../core/kube/objects.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { bestEffort } from "../../util/attempt.ts";
-import { deferred } from "../../util/deferred.ts";
 import { requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import type { OpenKube, Prober, SampleContext } from "./prober.ts";
 
@@ -56,7 +55,7 @@ export function podSchedulableProber(context: SampleContext, open: OpenKube = op
   return {
     sample: async (n) => {
       const name = `${context.name}-${n < 0 ? "first" : n}`;
-      const placed = deferred<void>();
+      const placed = Promise.withResolvers<void>();
       waiting.set(name, () => placed.resolve());
       try {
         return await sampleWithin("scheduling a pod", context, async ({ signal, leftMs }) => {

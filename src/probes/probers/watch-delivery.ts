@@ -5,7 +5,6 @@ import { createError } from "../../core/errors.ts";
 import { canaryNamespace } from "../../core/kube/canary/canaries.ts";
 import { FRONT, SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
-import { deferred } from "../../util/deferred.ts";
 import { type Counter, counterCanary, ROW_LABEL } from "./canary.ts";
 import { requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import { openLanes } from "./lanes.ts";
@@ -22,7 +21,7 @@ export function watchDeliveryProber(context: SampleContext, open: OpenKube = ope
   const write = openLanes(kube, context);
   const namespace = canaryNamespace(kube, context.runId);
   const waiting = new Map<string, () => void>();
-  const synced = deferred<void>();
+  const synced = Promise.withResolvers<void>();
   const watch = kube.watch<Counter>(
     "configmaps",
     { namespace, labelSelector: `${ROW_LABEL}=${context.name}`, ...serverOption(context.endpoint) },
@@ -35,7 +34,7 @@ export function watchDeliveryProber(context: SampleContext, open: OpenKube = ope
     sample: async (n) =>
       await sampleWithin("watch delivery", context, async (time) => {
         const value = String(n);
-        const delivered = deferred<void>();
+        const delivered = Promise.withResolvers<void>();
         waiting.set(value, () => delivered.resolve());
         // After the deadline, stop waiting for this number.
         time.over.addEventListener("abort", () => waiting.delete(value), { once: true });

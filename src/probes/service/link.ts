@@ -5,7 +5,7 @@ import type { Duplex } from "node:stream";
 import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
-import { unlessAborted } from "../../util/deferred.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 import type { Question, Reply } from "./protocol.ts";
 
 export type Dial = (signal: AbortSignal) => Promise<Duplex>;

@@ -27,7 +27,6 @@ import { deadline } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { packageFile } from "../../util/files/package-files.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { randomHex } from "../../util/random.ts";
 import { probeImage, type ServiceParams } from "../kinds/service.ts";
 import type { AgentPod } from "./protocol.ts";
@@ -82,7 +81,7 @@ export async function findPlaces(
       say`no node outside the drill's blast radius can run the probing pod`,
       say`add a node, or add tolerations for an existing node's taints in spec.canaries`,
     );
-  const byZone = groupBy(spared, ({ metadata }) =>
+  const byZone = Map.groupBy(spared, ({ metadata }) =>
     zones === "each" ? (metadata.labels?.[ZONE_LABEL] ?? null) : null,
   );
   return [...byZone].map(([zone, nodes]) => {

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { SAMPLE } from "../../core/probe.ts";
-import { deferred } from "../../util/deferred.ts";
 import type { Answer, Request } from "../request/attempt.ts";
 import { sendCrowd } from "./crowd.ts";
 import type { AgentLink } from "./link.ts";
@@ -91,7 +90,7 @@ test("a silent destination is given up after four tries", async () => {
 });
 
 test("a crowd stops growing once the usual page gets no answer", async () => {
-  const full = deferred<Answer>();
+  const full = Promise.withResolvers<Answer>();
   let sent = 0;
   const slow = () => {
     sent += 1;

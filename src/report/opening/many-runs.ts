@@ -9,7 +9,6 @@ import { limitStrain } from "../../measure/fold/limit-usage.ts";
 import { joinNames } from "../../text/lists.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { splitLead } from "../../text/sentences.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { cutColumns, displayWidth, shorten } from "../columns.ts";
 import { badge, type Inline, rich, type Table } from "../document/model.ts";
 import { inlineText } from "../document/text.ts";
@@ -119,7 +118,7 @@ export function openRuns(
     (a, b) => Number(a.status === "passed") - Number(b.status === "passed"),
   );
   const isTold = ({ source }: Named): boolean => summary?.findings.includes(source) === true;
-  const noted = [...groupBy(runs, isSummarized)]
+  const noted = [...Map.groupBy(runs, isSummarized)]
     .flatMap(([isRowless, some]) => listNoted(some, isRowless))
     .filter(({ source }) => source !== lead?.source);
   const failures = noted.filter((each) => !mustBeShown(each) && !isTold(each));
@@ -168,13 +167,15 @@ function rankAll(runs: readonly TabledRun[]): readonly Named[] {
 
 /** Keeps one run of each drill: the worst, if it ran once for each node. */
 export function pickWorstRuns(runs: readonly TabledRun[]): readonly TabledRun[] {
-  return [...groupBy(runs, ({ partOf }, index) => partOf ?? index).values()].flatMap((parts) => {
-    const status = worstOutcome(parts.map((part) => part.status));
-    const worst = parts.filter((part) => part.status === status);
-    const lead = rankAll(worst)[0]?.source;
-    const leading = worst.filter(({ record }) => record?.findings?.some((each) => each === lead));
-    return [...leading, ...worst, ...parts].slice(0, 1);
-  });
+  return [...Map.groupBy(runs, ({ partOf }, index) => partOf ?? index).values()].flatMap(
+    (parts) => {
+      const status = worstOutcome(parts.map((part) => part.status));
+      const worst = parts.filter((part) => part.status === status);
+      const lead = rankAll(worst)[0]?.source;
+      const leading = worst.filter(({ record }) => record?.findings?.some((each) => each === lead));
+      return [...leading, ...worst, ...parts].slice(0, 1);
+    },
+  );
 }
 
 export function worstOutcome(statuses: readonly DrillStatus[]): Outcome {
@@ -203,13 +204,13 @@ function listNoted(runs: readonly TabledRun[], isRowless: boolean): readonly Nam
   const noted = rankAll(runs).filter((each) => isProblem(each) || isHarm(each));
   // A store may lose writes in every drill, and its worst loss stands for them all.
   return [
-    ...groupBy(noted, (each, index) => (isHarm(each) ? each.subject : index)).values(),
+    ...Map.groupBy(noted, (each, index) => (isHarm(each) ? each.subject : index)).values(),
   ].flatMap((same) => same.slice(0, 1));
 }
 
 /** Says each sentence once, after the names of all drills that it is true of. */
 function tellOnce(notes: readonly { readonly name: string; readonly what: Text }[]): Text[] {
-  return [...groupBy(notes, ({ what }) => messageText(what)).values()].map((same) => {
+  return [...Map.groupBy(notes, ({ what }) => messageText(what)).values()].map((same) => {
     const names = joinNames([...new Set(same.map(({ name }) => name))]);
     return say`${names}: ${same[0]?.what ?? ""}`;
   });
@@ -217,7 +218,7 @@ function tellOnce(notes: readonly { readonly name: string; readonly what: Text }
 
 function listOtherCauses(failures: readonly Finding[], lead: Finding | undefined): string[] {
   const identify = ({ causedBy, cause }: Finding): string | null => causedBy ?? cause;
-  return [...groupBy(failures, identify)].flatMap(([id, [first]]) =>
+  return [...Map.groupBy(failures, identify)].flatMap(([id, [first]]) =>
     lead !== undefined && id === identify(lead) ? [] : (first?.cause ?? []),
   );
 }

@@ -4,7 +4,6 @@
 import { color, Listr } from "listr2";
 import type { EventData } from "../../core/records/event.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
-import { deferred } from "../../util/deferred.ts";
 import { cutColumns } from "../columns.ts";
 import { oneLine } from "../html/escape.ts";
 import { liveStrips } from "../run/strips.ts";
@@ -85,7 +84,7 @@ export function ttyProgress(
     if (phase.kind === "start") printPhases();
     live?.close();
     const above = phases.slice(-MAX_LIVE_PHASES).map((each) => fit(describePhase(each)));
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const next: typeof live = { view: null, last: "", close: resolve };
     live = next;
     phases.push(phase);

@@ -13,7 +13,6 @@ import { classifyProbe, LAYERS } from "../../measure/layers.ts";
 import { isClientProbe } from "../../measure/recovery.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { probeTitle, shortNames } from "../probe-names.ts";
 import { faultFigures } from "../run/fault-figures.ts";
 import { fitStrip } from "./fit-strip.ts";
@@ -48,7 +47,7 @@ export function drawnRows(record: RunRecord): readonly DrawnRow[] {
     row === undefined || hasOnlyFailures(row) || !isClientProbe(row.type)
       ? LAYERS.length
       : LAYERS.indexOf(classifyProbe(row.type));
-  return [...groupBy(record.probes, ({ probe }) => probe).values()]
+  return [...Map.groupBy(record.probes, ({ probe }) => probe).values()]
     .map((rows) => {
       // The "any" row is up when any endpoint is.
       const overall = rows.filter(({ endpoint }) => endpoint === "any");
@@ -119,7 +118,7 @@ export function endpointRows(record: RunRecord): {
   readonly rows: readonly DrawnRow[];
   readonly left: number;
 } {
-  const members = [...groupBy(record.probes, ({ probe }) => probe).values()]
+  const members = [...Map.groupBy(record.probes, ({ probe }) => probe).values()]
     .filter((rows) => rows.length > 1)
     .flatMap((rows) => rows.filter(({ endpoint }) => endpoint !== "any"));
   const worst = new Set(

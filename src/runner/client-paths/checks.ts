@@ -9,7 +9,6 @@ import {
   type PathsChecked,
 } from "../../core/records/client-paths.ts";
 import type { PathState } from "../../probes/client-paths/protocol.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { MAX_HOLD_MS, minAllowedMs } from "./allowance.ts";
 
 /** Added to a suggested hold, for the API to take the change and the pods to be asked. */
@@ -134,7 +133,7 @@ export function withoutShown(
 export function groupChecks(checks: readonly PathCheck[]): readonly PathGroup[] {
   return PATHS.flatMap((path) => {
     const own = checks.filter((check) => check.path === path);
-    const names = [...groupBy(own, ({ subject }) => subject)]
+    const names = [...Map.groupBy(own, ({ subject }) => subject)]
       .toSorted(([, a], [, b]) => b.length - a.length)
       .map(([name]) => name);
     return names.length === 0 ? [] : [{ path, names }];

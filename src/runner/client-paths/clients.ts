@@ -10,7 +10,6 @@ import { joinNames } from "../../text/lists.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
-import { groupBy } from "../../util/group-by.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
 import type { ServiceContext } from "../measuring/service-probes.ts";
 import { type CanaryService, createCanaryService } from "./canary-service.ts";
@@ -99,7 +98,7 @@ async function startPods(
       ? [{ node: survey.nodes[index] ?? "", why: explainFailure(result.reason, signal) }]
       : [],
   );
-  for (const same of groupBy(failures, ({ why }) => messageText(why)).values()) {
+  for (const same of Map.groupBy(failures, ({ why }) => messageText(why)).values()) {
     const nodes = joinNames(same.map(({ node }) => node));
     onUnchecked(say`pods' tokens, Service routes and DNS on ${nodes}: ${same[0]?.why ?? ""}`);
   }

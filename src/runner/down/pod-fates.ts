@@ -18,7 +18,6 @@ import { collect } from "../../measure/fold/collect.ts";
 import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { deadline, wallNow } from "../../util/clock.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { memoize } from "../../util/memoize.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { StepContext } from "../steps/context.ts";
@@ -81,7 +80,7 @@ async function readRestarts(
   const pods = (await orUnknown(kube.list<Pod>("pods", { cached: true }, signal)))?.items ?? [];
   const worked = new Set(working.map(({ name }) => name));
   const own = pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace));
-  return [...groupBy(own, podOwnerName)].flatMap(([workload, same]) =>
+  return [...Map.groupBy(own, podOwnerName)].flatMap(([workload, same]) =>
     worked.has(workload) ? findRestart(workload, same, sinceMs) : [],
   );
 }

@@ -16,7 +16,6 @@ import type { ClusterView } from "../../core/target/view.ts";
 import type { Reason } from "../../text/advised.ts";
 import { joinNames, joinTexts } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { requireDrill } from "../plan/bind-step.ts";
 import { withoutDrains } from "../plan/without-drains.ts";
 import type { GuardFinding } from "./finding.ts";
@@ -43,7 +42,7 @@ export function checkCapabilities(
       missing.set(`${part} ${id} ${capability}`, { lack, why });
     }
   }
-  const lacks = [...groupBy([...missing.values()], ({ why }) => why)].map(([why, same]) => {
+  const lacks = [...Map.groupBy([...missing.values()], ({ why }) => why)].map(([why, same]) => {
     const lack = joinTexts(
       same.map((each) => each.lack),
       ";",

@@ -12,7 +12,7 @@ import type { EtcdReader } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { bestEffort, orUnknown } from "../../util/attempt.ts";
 import { deadline, sleep } from "../../util/clock.ts";
-import { unlessAborted } from "../../util/deferred.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 
 const POLL_MS = 500;
 const CATCH_UP_MS = 10_000;

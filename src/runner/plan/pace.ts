@@ -8,7 +8,7 @@ import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
-import { unlessAborted } from "../../util/deferred.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 
 /** Total writes per second: below five, with room for the claim's own. */
 const MAX_WRITES_PER_SECOND = 4;

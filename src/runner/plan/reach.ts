@@ -22,7 +22,6 @@ import {
 import type { Target } from "../../core/target/target.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 
 const MAX_LOST = 200;
 const MAX_PLAN_NAMES = 15;
@@ -124,7 +123,7 @@ function findLost(pods: readonly Pod[], isTaken: (pod: Pod) => boolean): readonl
   const serving = pods.filter(
     (pod) => isDnsPod(pod) || !["DaemonSet", "Job"].includes(ownerKind(pod) ?? ""),
   );
-  return [...groupBy(serving, podOwnerName)]
+  return [...Map.groupBy(serving, podOwnerName)]
     .filter(([, own]) => own.every(isTaken))
     .map(
       ([name, own]): LostWorkload => ({

@@ -9,7 +9,6 @@ import { indexBarriers, toPlacedPod } from "../../core/target/placement.ts";
 import type { Target } from "../../core/target/target.ts";
 import { toleratedSeconds } from "../../core/target/tolerations.ts";
 import { orUnknown } from "../../util/attempt.ts";
-import { groupBy } from "../../util/group-by.ts";
 
 const MAX_JOURNALED = 200;
 const QUERY = { cached: true, deadlineMs: 15_000 };
@@ -49,7 +48,7 @@ export async function readEvictions(
       ? "volume"
       : undefined;
   };
-  return [...groupBy(pods.filter(isLost).filter(isWorkloadPod), podOwnerName)]
+  return [...Map.groupBy(pods.filter(isLost).filter(isWorkloadPod), podOwnerName)]
     .map(([name, own]): Eviction => {
       const heldBy = own.map(findHold).find((each) => each !== undefined);
       const seconds = Math.max(...own.map(({ spec }) => toleratedSeconds(spec?.tolerations ?? [])));

@@ -6,7 +6,6 @@ import { z } from "zod";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { defineAssertion, type Finding } from "../../core/assertion.ts";
 import { createJournal, readJournal } from "../../journal/journal.ts";
-import { deferred } from "../../util/deferred.ts";
 import type { RunAborted } from "../abort.ts";
 import { checkStops, watchStops } from "./stop-when-true.ts";
 
@@ -68,7 +67,7 @@ test("a condition that holds only after the method is over neither stops the run
 
 test("a condition stops the run once it holds, not while it is unreadable, and its values are journaled", async () => {
   const journal = createJournal(join(dir, "events.jsonl"), 0, () => undefined);
-  const { promise, resolve } = deferred<RunAborted>();
+  const { promise, resolve } = Promise.withResolvers<RunAborted>();
   const options = { ...optionsFor(not, unclear, holds), journal, everyMs: 1, stop: resolve };
   const watching = await watchStops(options, new AbortController().signal);
   expect(await promise).toMatchObject({ by: "guard", message: "stopWhen: 900 ms" });

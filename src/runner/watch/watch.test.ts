@@ -6,7 +6,6 @@ import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { createJournal, readJournal } from "../../journal/journal.ts";
 import { messageText } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
-import { deferred } from "../../util/deferred.ts";
 import { poll } from "../../util/poll.ts";
 import { watchCluster } from "./watch.ts";
 
@@ -18,7 +17,7 @@ afterEach(() => rmSync(dir, { recursive: true }));
 
 test("a data check begun before a fault does not count for the time after it", async () => {
   const memory = memoryTarget();
-  const held = deferred<null>();
+  const held = Promise.withResolvers<null>();
   let checks = 0;
   // The first check hangs on a member's hash until it is released.
   const etcd = {
@@ -106,7 +105,7 @@ test.each([
 
 test("polling continues while the data is checked", async () => {
   const memory = memoryTarget();
-  const held = deferred<null>();
+  const held = Promise.withResolvers<null>();
   let checks = 0;
   let looks = 0;
   const etcd = {

@@ -5,7 +5,6 @@ import ICAL from "ical.js";
 import { createError, FiredrillError } from "../../core/errors.ts";
 import type { FreezeWindow } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
 
 /** Daily for 27 years. Anything that repeats more often is not a freeze. */
 const MAX_REPETITIONS = 10_000;
@@ -30,7 +29,7 @@ export function eventsBetween(
   return parseCalendars(text, file)
     .flatMap((calendar) => {
       const events = calendar.getAllSubcomponents("vevent");
-      const exceptions = groupBy(
+      const exceptions = Map.groupBy(
         events.filter((event) => event.hasProperty("recurrence-id")),
         eventUid,
       );

@@ -16,7 +16,6 @@ import { unsupportedReason } from "../../nodes/access/pod/refusals.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { messageText } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
-import { groupBy } from "../../util/group-by.ts";
 import { pollAtLeastOnce } from "../../util/poll.ts";
 import { resourceStack } from "../../util/resource-stack.ts";
 import { chooseProfile } from "./choose.ts";
@@ -155,7 +154,7 @@ export async function inspectProfile(
 }
 
 function withoutPod({ api }: FirstRead): NonNullable<Inspection["withoutPod"]> {
-  const reasons = groupBy(api?.nodes ?? [], ({ controlPlane, object }) =>
+  const reasons = Map.groupBy(api?.nodes ?? [], ({ controlPlane, object }) =>
     controlPlane ? WORKERS_ONLY : messageText((object && unsupportedReason(object)) ?? ""),
   );
   return [...reasons].flatMap(([why, nodes]) =>

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from "vitest";
 import { type Clock, machineClock, withClock } from "../../util/clock.ts";
-import { deferred, unlessAborted } from "../../util/deferred.ts";
+import { unlessAborted } from "../../util/unless-aborted.ts";
 import { type ApiState, readApiState } from "./api.ts";
 import type { ChosenProfile } from "./choose.ts";
 import { type CheckedMachine, checkMachines } from "./machines.ts";
@@ -15,11 +15,11 @@ const chosen = {
   memory: { front: "https://front", nodes: [{ name: "old", isNode: true }] },
 } as unknown as ChosenProfile;
 const STATE = { uid: null, nodes: [{ name: "new" }] } as unknown as ApiState;
-let api = deferred<ApiState>();
+let api = Promise.withResolvers<ApiState>();
 let calls: string[] = [];
 
 beforeEach(() => {
-  [api, calls] = [deferred<ApiState>(), []];
+  [api, calls] = [Promise.withResolvers<ApiState>(), []];
   vi.mocked(readApiState).mockImplementation((_kube, _front, _nodes, signal) =>
     unlessAborted(api.promise, signal),
   );

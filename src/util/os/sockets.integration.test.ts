@@ -2,7 +2,6 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createServer, type Server, type Socket } from "node:net";
 import { afterEach, describe, expect, test } from "vitest";
 import { missingPrograms, needs } from "../../../test/support/needs.ts";
-import { deferred } from "../deferred.ts";
 import { linuxSockets, parsePortRows } from "./linux-sockets.ts";
 import { macosSockets } from "./macos-sockets.ts";
 
@@ -61,7 +60,7 @@ for (const [name, { findDialler, isListening, listenerOn }, missing] of SYSTEMS)
     });
 
     test("the dialling process is found by source port, only among the given pids", async () => {
-      const arrived = deferred<Socket>();
+      const arrived = Promise.withResolvers<Socket>();
       server = createServer((each) => arrived.resolve(each));
       const port = await new Promise<number>((resolve) => {
         server?.listen(0, "127.0.0.1", () => {

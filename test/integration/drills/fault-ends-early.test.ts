@@ -12,8 +12,8 @@ import { scale } from "../../../src/operations/kube/scale.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
 import { runPlaybook } from "../../../src/runner/run-playbook.ts";
 import { watchFaults } from "../../../src/runner/watch/faults.ts";
-import { deferred, unlessAborted } from "../../../src/util/deferred.ts";
 import { poll } from "../../../src/util/poll.ts";
+import { unlessAborted } from "../../../src/util/unless-aborted.ts";
 import { fakeKube } from "../../support/fake-kube.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
 import { healthyDeployment } from "../../support/workloads.ts";
@@ -151,7 +151,7 @@ test.each([
     const home = mkdtempSync(join(tmpdir(), "fd-ended-"));
     onTestFinished(() => rmSync(home, { recursive: true }));
     const target = memoryTarget({ lacks: ["etcd", "kube"] });
-    const ended = deferred<void>();
+    const ended = Promise.withResolvers<void>();
     let looks = 0;
     const look: typeof target.readState = (within) => {
       looks += 1;

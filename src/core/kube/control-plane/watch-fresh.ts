@@ -8,7 +8,6 @@ import { bestEffort } from "../../../util/attempt.ts";
 import { deadline, monoMs, sleep } from "../../../util/clock.ts";
 import { combineDisposables } from "../../../util/combine-disposables.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { holdsWithin } from "../../../util/poll.ts";
 import { randomHex } from "../../../util/random.ts";
 import { errorText, FiredrillError } from "../../errors.ts";
@@ -101,11 +100,11 @@ export async function checkWatchCaches(
 
 /** Groups servers that have the same problems. */
 function problemsText(problems: readonly Problem[]): Text {
-  const byServer = [...groupBy(problems, ({ server }) => server)].map(([server, of]) => ({
+  const byServer = [...Map.groupBy(problems, ({ server }) => server)].map(([server, of]) => ({
     server: server ?? say`the API`,
     items: joinTexts(of.map(({ text }) => text)),
   }));
-  const alike = [...groupBy(byServer, ({ items }) => messageText(items)).values()].map(
+  const alike = [...Map.groupBy(byServer, ({ items }) => messageText(items)).values()].map(
     (of) => say`${joinTexts(of.map(({ server }) => server))}: ${of[0]?.items ?? ""}`,
   );
   return joinTexts(alike, ";");

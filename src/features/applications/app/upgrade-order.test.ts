@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { LoadedPlaybook } from "../../../app/playbooks/load-playbooks.ts";
 import type { Group } from "../../../app/run/application-runner.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { putUpgradeFirst } from "./upgrade-order.ts";
 
 const BOTH = { sources: ["new"], upgradeFrom: ["old"] };
@@ -21,7 +20,7 @@ function playbook(file: string): LoadedPlaybook {
 /** Each cluster's playbooks. `deploy` is the command line's, for those without their own releases. */
 function order(files: string, deploy?: object): string[] {
   const group = (playbooks: readonly LoadedPlaybook[]) =>
-    [...groupBy(playbooks, ({ target }) => target !== null)].map(
+    [...Map.groupBy(playbooks, ({ target }) => target !== null)].map(
       ([isOwn, own]) => ({ playbooks: own, deploy: isOwn ? BOTH : deploy }) as unknown as Group,
     );
   return putUpgradeFirst(files.split(" ").map(playbook), group).map(({ playbooks }) =>

@@ -26,7 +26,6 @@ import {
 import { isRolledOut } from "../../../core/kube/rollout.ts";
 import { type FoundWorkload, readWorkloadStatus } from "../../../core/kube/workload-status.ts";
 import { compareText } from "../../../util/compare.ts";
-import { groupBy } from "../../../util/group-by.ts";
 
 export interface ClusterObjects {
   readonly workloads: readonly FoundWorkload[];
@@ -70,7 +69,7 @@ export function listWaiting(objects: ClusterObjects): readonly Waiting[] {
     const trouble = findOwnTrouble(object) ?? (pod && findTrouble(pod, areNodesReady)) ?? null;
     return { object, name: objectName(object), pod, trouble };
   };
-  const byNamespace = groupBy(pods, ({ metadata }) => metadata.namespace);
+  const byNamespace = Map.groupBy(pods, ({ metadata }) => metadata.namespace);
   const beside = ({ metadata }: KubeObject): readonly Pod[] =>
     byNamespace.get(metadata.namespace) ?? [];
   const rolling = workloads

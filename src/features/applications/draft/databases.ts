@@ -1,7 +1,6 @@
 // Drafts an empty PostgreSQL, MySQL or Redis for each that the application needs and doesn't bring.
 
 import { say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { repositoryName } from "../deploy/image-name.ts";
 import { type Entry, listAt, textAt, valueAt } from "../deploy/missing/manifests.ts";
 import { type DatabaseSetting, type Engine, findEngine, readScheme } from "./database-settings.ts";
@@ -50,7 +49,7 @@ export function draftDatabases(
   settings: readonly DatabaseSetting[],
   around: Surroundings,
 ): readonly DraftedServers[] {
-  return [...groupBy(settings, ({ engine }) => engine)].map(([engine, own]) =>
+  return [...Map.groupBy(settings, ({ engine }) => engine)].map(([engine, own]) =>
     draftDatabase(engine, own, around),
   );
 }

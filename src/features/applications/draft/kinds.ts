@@ -3,7 +3,6 @@
 import { isStoreName } from "../../../core/application/known-stores.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { apiGroup, isDefinition, type ManifestObject } from "../deploy/documents.ts";
 import { needsDefinition } from "../deploy/missing/kinds.ts";
 import { type Entry, textAt } from "../deploy/missing/manifests.ts";
@@ -25,7 +24,7 @@ export function draftKinds(entries: readonly Entry[]): DraftPart {
       .map((each) => `${textAt(each, "spec", "names", "kind")}.${textAt(each, "spec", "group")}`),
   );
   const unknown = [
-    ...groupBy(objects.filter(needsDefinition), (each) => `${each.kind}.${apiGroup(each)}`),
+    ...Map.groupBy(objects.filter(needsDefinition), (each) => `${each.kind}.${apiGroup(each)}`),
   ].filter(([name]) => !defined.has(name));
   const stubs = unknown.filter(([, same]) => !same.some(makesPods));
   const names = stubs.flatMap(([, [first]]) => first?.kind ?? []);

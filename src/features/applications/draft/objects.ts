@@ -3,7 +3,6 @@
 import { isSecretName } from "../../../core/secret-names.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { counted, say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { Entry, PodEntry } from "../deploy/missing/manifests.ts";
 import { type Gap, listGaps } from "../deploy/missing/objects.ts";
 import { findWriters } from "../deploy/missing/writers.ts";
@@ -45,27 +44,29 @@ export function draftObjects(
     const hint = hints.get(first) ?? "";
     return own ?? (isHarmless(first, hint) ? hint : guessValue(first));
   };
-  const drafted = [...groupBy(gaps, ({ kind, id }) => `${kind} ${id}`)].flatMap(([id, same]) => {
-    const [first] = same;
-    if (first === undefined) return [];
-    const { kind, name, pod } = first;
-    const slots = groupBy(
-      variables.filter(({ slot }) => slot?.object === id),
-      ({ slot }) => slot?.key ?? "",
-    );
-    const keys = [...new Set([...same.flatMap((each) => each.keys), ...slots.keys()])];
-    const data = Object.fromEntries(
-      keys.map((key) => [
-        key,
-        guessed(chooseValue([...(slots.get(key) ?? []).map((each) => each.name), key])),
-      ]),
-    );
-    const metadata = { name, ...(kind !== "PriorityClass" && { namespace: pod.namespace }) };
-    const body = OTHER_KINDS[kind] ?? { [kind === "Secret" ? "stringData" : "data"]: data };
-    const isBlank = !(kind in OTHER_KINDS) && keys.length === 0;
-    const comment = `For ${pod.kind} ${pod.name}.${isBlank ? " Its keys are unknown: add those that the application needs." : ""}`;
-    return { id, keys, isBlank, comment, object: { apiVersion: "v1", kind, metadata, ...body } };
-  });
+  const drafted = [...Map.groupBy(gaps, ({ kind, id }) => `${kind} ${id}`)].flatMap(
+    ([id, same]) => {
+      const [first] = same;
+      if (first === undefined) return [];
+      const { kind, name, pod } = first;
+      const slots = Map.groupBy(
+        variables.filter(({ slot }) => slot?.object === id),
+        ({ slot }) => slot?.key ?? "",
+      );
+      const keys = [...new Set([...same.flatMap((each) => each.keys), ...slots.keys()])];
+      const data = Object.fromEntries(
+        keys.map((key) => [
+          key,
+          guessed(chooseValue([...(slots.get(key) ?? []).map((each) => each.name), key])),
+        ]),
+      );
+      const metadata = { name, ...(kind !== "PriorityClass" && { namespace: pod.namespace }) };
+      const body = OTHER_KINDS[kind] ?? { [kind === "Secret" ? "stringData" : "data"]: data };
+      const isBlank = !(kind in OTHER_KINDS) && keys.length === 0;
+      const comment = `For ${pod.kind} ${pod.name}.${isBlank ? " Its keys are unknown: add those that the application needs." : ""}`;
+      return { id, keys, isBlank, comment, object: { apiVersion: "v1", kind, metadata, ...body } };
+    },
+  );
   const filled = drafted.filter(({ keys }) => keys.length > 0);
   const blank = drafted.filter(({ isBlank }) => isBlank).map(({ id }) => id);
   const count = filled.flatMap(({ keys }) => keys).length;

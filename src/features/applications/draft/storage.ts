@@ -1,7 +1,6 @@
 // Drafts the storage classes and shared volumes that kind lacks.
 
 import { say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { Entry, PodEntry } from "../deploy/missing/manifests.ts";
 import { KIND_CLASS, listOpenClaims } from "../deploy/missing/storage.ts";
 import type { DraftPart } from "./part.ts";
@@ -28,7 +27,7 @@ export function draftStorage(entries: readonly Entry[], pods: readonly PodEntry[
       volumeBindingMode: "WaitForFirstConsumer",
     },
   }));
-  const shared = [...groupBy(claims, ({ pod, name }) => `${pod.namespace}-${name}`)].flatMap(
+  const shared = [...Map.groupBy(claims, ({ pod, name }) => `${pod.namespace}-${name}`)].flatMap(
     ([id, [claim]]) => {
       if (claim?.name === undefined || claim.sharedMode === undefined) return [];
       const { name, className, pod } = claim;

@@ -3,7 +3,6 @@
 
 import type { Collected } from "../../../measure/fold/collect.ts";
 import type { Span } from "../../../measure/spans.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { PodChange } from "../core/records.ts";
 
 /** A pod's state, from `atMs` until its next change. */
@@ -21,7 +20,7 @@ export function readPodHistory(
     .flatMap((event) => (event.type === "pods.changed" ? event.data.changes : []))
     .filter((change) => change.workload === workload)
     .toSorted((a, b) => a.atMs - b.atMs);
-  return [...groupBy(changes, ({ pod }) => pod).values()]
+  return [...Map.groupBy(changes, ({ pod }) => pod).values()]
     .flatMap((own) =>
       own.map((change, index) => ({
         ...change,

@@ -8,7 +8,6 @@ import type { ServiceParams } from "../../../probes/kinds/service.ts";
 import { parsePaths } from "../../../probes/service/application.ts";
 import type { Destination } from "../../../probes/service/requests.ts";
 import { type Message, say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { Backend } from "./backends.ts";
 import { chooseControllerRequest, chooseRouteRequest } from "./routes/route-requests.ts";
 import type { Rule } from "./routes/rule.ts";
@@ -103,7 +102,7 @@ function listRouteChoices(
   const leading = rules.filter(({ backends }) =>
     backends.some(({ service }) => service === backend.name),
   );
-  return [...groupBy(leading, ({ route }) => route)].map(([route, own]) => {
+  return [...Map.groupBy(leading, ({ route }) => route)].map(([route, own]) => {
     const isShared = rules.some(
       (rule) =>
         rule.route === route && rule.backends.some(({ service }) => service !== backend.name),

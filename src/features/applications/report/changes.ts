@@ -2,7 +2,6 @@
 import type { RunRecord } from "../../../core/records/record.ts";
 import { listing, paragraph, type Section } from "../../../report/document/model.ts";
 import { say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { mergePatches } from "./merge-patches.ts";
 
 export function changesPart(records: readonly RunRecord[]): Section | null {
@@ -10,7 +9,7 @@ export function changesPart(records: readonly RunRecord[]): Section | null {
     .flatMap(({ workloads = [] }) => workloads)
     .filter(({ causes }) => causes.length > 0);
   if (explained.length === 0) return null;
-  const byWorkload = [...groupBy(explained, ({ name }) => name).values()];
+  const byWorkload = [...Map.groupBy(explained, ({ name }) => name).values()];
   return {
     id: "changes",
     title: say`Changes to make`,

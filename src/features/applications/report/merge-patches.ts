@@ -2,8 +2,6 @@
 // reads only the YAML that Firedrill itself writes: three lines that name the object, and then one
 // key to a line.
 
-import { groupBy } from "../../../util/group-by.ts";
-
 /**
  * The keys whose children are merged. Any other setting is taken whole from its first patch, since
  * halves of two would be invalid.
@@ -13,7 +11,7 @@ const SHARED_PARENT = /^ *(?:spec:|template:|containers:|- name: .*)$/;
 /** Merges YAML patches into one document for each Kubernetes object. */
 export function mergePatches(patches: readonly string[]): readonly string[] {
   const documents = patches.filter((patch) => patch !== "").map((patch) => patch.split("\n"));
-  return [...groupBy(documents, (lines) => lines.slice(0, 3).join()).values()].map((own) =>
+  return [...Map.groupBy(documents, (lines) => lines.slice(0, 3).join()).values()].map((own) =>
     mergeLines(own.flat()).join("\n"),
   );
 }
@@ -25,7 +23,7 @@ function mergeLines(lines: readonly string[]): readonly string[] {
     if (line.search(/\S/) === depth) entries.push({ head: line, body: [] });
     else entries.at(-1)?.body.push(line);
   }
-  const byKey = groupBy(entries, ({ head }) =>
+  const byKey = Map.groupBy(entries, ({ head }) =>
     SHARED_PARENT.test(head) ? head : head.replace(/:.*/, ""),
   );
   return [...byKey].flatMap(([key, same]) =>

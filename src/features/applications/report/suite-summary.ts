@@ -9,7 +9,6 @@ import type { SuiteSummary } from "../../../report/opening/many-runs.ts";
 import { joinWith } from "../../../text/layout.ts";
 import { abbreviateList, distinctTexts, joinTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { isSecondHand } from "../measure/severity.ts";
 import { describeNoCause } from "../measure/workloads.ts";
 import { footnoteResults } from "./sections.ts";
@@ -70,7 +69,7 @@ function listCauses(worst: readonly Cell[], all: readonly Cell[]): SuiteSummary[
       what,
     }));
   });
-  return [...groupBy(found, ({ key }) => key)].map(([key, same]) => {
+  return [...Map.groupBy(found, ({ key }) => key)].map(([key, same]) => {
     const replaces = same.map(({ what }) => what);
     const names = [...new Set(same.map(({ name }) => name))];
     if (key === UNKNOWN) return { text: describeNoCause(listDistinct(names)).what, replaces };
@@ -84,7 +83,7 @@ function listUnjudged({ rows }: WorkloadTable): readonly Text[] {
   const hidden = rows
     .filter(({ worst }) => worst.isAdvisory !== true)
     .flatMap(({ cells }) => cells.flatMap((cell) => (cell?.isAdvisory === true ? [cell] : [])));
-  const parts = [...groupBy(hidden, nameDrill)].map(([drill, cells]) => {
+  const parts = [...Map.groupBy(hidden, nameDrill)].map(([drill, cells]) => {
     const names = listDistinct(cells.map(({ name }) => name));
     const results = joinTexts(distinctTexts(cells.map(({ measured }) => measured)));
     return say`${names} in ${drill} (${results})`;

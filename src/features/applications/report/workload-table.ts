@@ -4,7 +4,6 @@ import type { Deployed, DeployedImage } from "../../../core/application/deploy.t
 import type { RunRecord } from "../../../core/records/record.ts";
 import { joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { WorkloadResult } from "../core/records.ts";
 import { compareResults } from "../measure/severity.ts";
 
@@ -40,7 +39,7 @@ export function tabulateWorkloads(records: readonly RunRecord[]): WorkloadTable 
     ({ workloads, run }) => workloads !== undefined || "workloads" in run.parameters,
   );
   const columns = [...new Set(drills.map(({ run }) => run.playbook.title))];
-  const rows = [...groupBy(all, ({ name }) => name).values()].flatMap((own) => {
+  const rows = [...Map.groupBy(all, ({ name }) => name).values()].flatMap((own) => {
     const cells = columns.map(
       (title) => own.find(({ record }) => record.run.playbook.title === title) ?? null,
     );

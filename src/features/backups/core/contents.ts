@@ -3,7 +3,6 @@
 import { z } from "zod";
 import { joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { formatSize } from "../../../util/size.ts";
 import { type Amount, amountShape, type BackupFinding, finding } from "./inspection.ts";
 
@@ -111,21 +110,23 @@ function sum(counts: readonly number[]): number {
 }
 
 function partTotals(amounts: readonly Amount[]): readonly Amount[] {
-  return [...groupBy(amounts, (row) => rowKey({ ...row, name: "" })).values()].flatMap((group) => {
-    const [first] = group;
-    if (first === undefined) return [];
-    const live = group.flatMap((row) => row.live ?? []);
-    const count = sum(group.map((row) => row.count));
-    return [
-      group.find(isTotal) ?? {
-        part: first.part,
-        name: "",
-        unit: first.unit,
-        count,
-        live: live.length === 0 ? null : sum(live),
-      },
-    ];
-  });
+  return [...Map.groupBy(amounts, (row) => rowKey({ ...row, name: "" })).values()].flatMap(
+    (group) => {
+      const [first] = group;
+      if (first === undefined) return [];
+      const live = group.flatMap((row) => row.live ?? []);
+      const count = sum(group.map((row) => row.count));
+      return [
+        group.find(isTotal) ?? {
+          part: first.part,
+          name: "",
+          unit: first.unit,
+          count,
+          live: live.length === 0 ? null : sum(live),
+        },
+      ];
+    },
+  );
 }
 
 /** A completely empty backup fails regardless of `ignore`. */
@@ -137,7 +138,7 @@ function findEmptyCategories(
   const isEmpty = (rows: readonly Content[]): boolean => rows.every(({ count }) => count === 0);
   if (totals.length === 0)
     return [finding("enough", "no", say`the backup contains none of your data`, advice)];
-  return [...groupBy(totals, ({ unit }) => CATEGORIES[unit])].flatMap(([sort, rows]) =>
+  return [...Map.groupBy(totals, ({ unit }) => CATEGORIES[unit])].flatMap(([sort, rows]) =>
     isEmpty(rows) && (isEmpty(totals) || rows.some(isJudged))
       ? [finding("enough", "no", ALL_EMPTY[sort], advice)]
       : [],
@@ -145,7 +146,7 @@ function findEmptyCategories(
 }
 
 function compareParts(rows: readonly Content[]): readonly BackupFinding[] {
-  return [...groupBy(rows, ({ part }) => part)].flatMap(([part, own]) => {
+  return [...Map.groupBy(rows, ({ part }) => part)].flatMap(([part, own]) => {
     const totals = own.filter(isTotal);
     if (totals.every(({ count }) => count === 0)) {
       const other = totals.map(describeOther).find((text) => text !== null);
@@ -252,7 +253,7 @@ export function formatAmount(count: number, unit: Amount["unit"]): Text {
 
 /** Words the totals, as in "1,204 rows" or "19 objects, 50 files, 1000 KiB". */
 export function describeContents(rows: readonly Content[]): Text {
-  const units = [...groupBy(rows.filter(isTotal), ({ unit }) => unit)];
+  const units = [...Map.groupBy(rows.filter(isTotal), ({ unit }) => unit)];
   return joinTexts(
     units.map(([unit, totals]) => formatAmount(sum(totals.map(({ count }) => count)), unit)),
     ",",

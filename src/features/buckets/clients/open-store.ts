@@ -1,10 +1,10 @@
 // Chooses a bucket's adapter by its scheme. Google's and Microsoft's SDKs are loaded by the first
 // request.
 
-import { unlessAborted } from "../../../util/deferred.ts";
 import type { BucketPlace } from "../../../util/files/bucket-address.ts";
 import type { Env } from "../../../util/files/user-folders.ts";
 import { trimVariables } from "../../../util/pasted.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import { type Connection, openConnection } from "./connection.ts";
 import { connectS3 } from "./s3/calls.ts";
 import type { StoreCalls } from "./store.ts";

@@ -11,9 +11,9 @@ import { createError, errorText } from "../../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../../core/kube/client.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
 import { say } from "../../../text/say.ts";
-import { unlessAborted } from "../../../util/deferred.ts";
 import { pastedValue, savedText } from "../../../util/files/decode-text.ts";
 import { resourceStack } from "../../../util/resource-stack.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import type { Database, Engine } from "../core/database.ts";
 import type { Driver, Login, Query } from "./session.ts";
 

@@ -8,7 +8,6 @@ import { LANGUAGES } from "../../../text/languages.ts";
 import { joinWith, sentence } from "../../../text/layout.ts";
 import { ENGLISH, type Language, messageText, say, type Text } from "../../../text/say.ts";
 import { deadline, wallNow } from "../../../util/clock.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { memoize } from "../../../util/memoize.ts";
 import { collectInput } from "../../readiness/app/check.ts";
 import {
@@ -87,7 +86,7 @@ function summarize(input: JudgeInput): ExerciseCheck {
   const words = (pick: (report: ReadinessReport) => Text | undefined) =>
     inAllLanguages((language) => pick(reportIn(language)) ?? "");
   const group = ({ findings }: ReadinessReport) =>
-    groupBy(findings, ({ rule, severity }) => `${severity} ${rule}`);
+    Map.groupBy(findings, ({ rule, severity }) => `${severity} ${rule}`);
   const { checkedAt, accepted, passed, notChecked } = reportIn(ENGLISH);
   const findings = [...group(reportIn(ENGLISH))].flatMap(([key, same]) =>
     same.slice(0, 1).map(({ rule, severity }) => ({

@@ -6,7 +6,6 @@ import { tallyDrills } from "../../../core/records/drill-status.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { sentence, storedEnglish } from "../../../text/layout.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { haveSameFollower, runbookTimes } from "../../runbooks/measure/compare.ts";
 import {
   type DrillProgress,
@@ -35,7 +34,7 @@ export function foldExercise(
   const { id, plan, previous, notPlanned } = started;
   const { name, brief, target, plannedBy, plannedAt } = plan;
   const earlier = new Map(
-    [...groupBy(previous?.drills ?? [], ({ playbook }) => playbook)].map(([key, same]) => [
+    [...Map.groupBy(previous?.drills ?? [], ({ playbook }) => playbook)].map(([key, same]) => [
       key,
       [...same],
     ]),

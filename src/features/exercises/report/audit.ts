@@ -5,7 +5,6 @@ import { SEVERITY_TEXT } from "../../../report/terms.ts";
 import { sentence } from "../../../text/layout.ts";
 import { joinTexts, listNames } from "../../../text/lists.ts";
 import { messageText, say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { SEVERITIES } from "../../readiness/core/records.ts";
 import type { ExerciseCheck } from "../core/records/exercise.ts";
 import type { FoldedExercise, LimitRecord } from "../core/records/exercise-record.ts";
@@ -72,7 +71,7 @@ export function checkRows({ findings }: ExerciseCheck<Text>): Rows {
 
 /** One line for each reason. */
 export function uncheckedRules({ notChecked }: ExerciseCheck<Text>): readonly Text[] {
-  return [...groupBy(notChecked, ({ why }) => messageText(why)).values()].map(
+  return [...Map.groupBy(notChecked, ({ why }) => messageText(why)).values()].map(
     (same) => say`${listNames(same.map(({ rule }) => rule))}: ${same[0]?.why ?? ""}`,
   );
 }
@@ -85,7 +84,7 @@ export function controlRows({ drills }: FoldedExercise, runs: Runs): Rows {
       control,
     })),
   );
-  return [...groupBy(named, ({ control }) => control)]
+  return [...Map.groupBy(named, ({ control }) => control)]
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([control, own]) => {
       const results = own.map(({ drill, status }) => say`Drill ${drill}: ${STATUS_TEXT[status]}`);

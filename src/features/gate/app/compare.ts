@@ -4,7 +4,6 @@ import type { Io } from "../../../app/io.ts";
 import { errorDetails, FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { MAX_CONCURRENT } from "../../offsite/records.ts";
 import {
   type Branch,
@@ -68,7 +67,7 @@ export async function compareWithBaseline(
   runs: readonly GateRun[],
   gate: Gate,
 ): Promise<GateResult> {
-  const drills = [...groupBy(runs, drillKey).values()].flatMap(([first, ...more]) =>
+  const drills = [...Map.groupBy(runs, drillKey).values()].flatMap(([first, ...more]) =>
     first === undefined ? [] : [[first, ...more] as const],
   );
   const compare = (found: readonly DrillRuns[], problems: readonly Text[]): Comparison =>

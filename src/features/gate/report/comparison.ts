@@ -2,7 +2,6 @@
 import type { Source } from "../../../core/records/source.ts";
 import { badness } from "../../../report/run/objective-value.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { Branch } from "./baseline.ts";
 import type { GateRun, Reading } from "./gate-run.ts";
 import {
@@ -148,7 +147,7 @@ const NOT_COMPARED = {
 
 function listFigures({ runs, baseline, missing }: DrillRuns, drill: string) {
   const readings = runs.flatMap((run) => run.readings);
-  return [...groupBy(readings, readingKey)].flatMap(([key, [first]]) => {
+  return [...Map.groupBy(readings, readingKey)].flatMap(([key, [first]]) => {
     if (first === undefined) return [];
     const toPoint = ({ run, readings: own }: GateRun): Point => {
       const { value = "unmeasured", resolution = 0 } =

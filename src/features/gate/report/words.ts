@@ -5,7 +5,6 @@ import { valueText } from "../../../report/run/objective-value.ts";
 import { concat, sentence } from "../../../text/layout.ts";
 import { abbreviateList, distinctTexts, joinTexts, listNames } from "../../../text/lists.ts";
 import { counted, type Message, messageText, say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import {
   type ComparedObjective,
   type Comparison,
@@ -104,7 +103,7 @@ export function groupByDrill({
 }: Comparison): readonly (readonly [drill: string, objectives: readonly ComparedObjective[]])[] {
   const urgency = (own: readonly ComparedObjective[]): number =>
     Math.min(...own.map(({ verdict }) => VERDICTS.indexOf(verdict)));
-  return [...groupBy(objectives, ({ drill }) => drill)].toSorted(
+  return [...Map.groupBy(objectives, ({ drill }) => drill)].toSorted(
     ([, a], [, b]) => urgency(a) - urgency(b),
   );
 }
@@ -112,7 +111,7 @@ export function groupByDrill({
 /** What kept the gate from judging, each with its advice. */
 export function listWarnings(comparison: Comparison): readonly Text[] {
   const { objectives, problems } = comparison;
-  const reasons = groupBy(
+  const reasons = Map.groupBy(
     objectives.flatMap(({ why, drill }) => (why === null ? [] : [{ why, drill }])),
     ({ why }) => messageText(why),
   );
@@ -130,7 +129,7 @@ export function listWarnings(comparison: Comparison): readonly Text[] {
 }
 
 function describeNeeds(objectives: readonly ComparedObjective[]): readonly Text[] {
-  const neediest = [...groupBy(objectives, ({ drill }) => drill).values()].flatMap((own) =>
+  const neediest = [...Map.groupBy(objectives, ({ drill }) => drill).values()].flatMap((own) =>
     own.toSorted((a, b) => (b.needs?.runs ?? 0) - (a.needs?.runs ?? 0)).slice(0, 1),
   );
   const short = neediest.flatMap(({ needs, drill, runs, baseline, outdated }) => {
@@ -147,7 +146,7 @@ function describeNeeds(objectives: readonly ComparedObjective[]): readonly Text[
     const text = cures.reduce((all, each) => say`${all} ${each}{@sentences}`, need);
     return [{ drill, text }];
   });
-  return [...groupBy(short, ({ text }) => messageText(text)).values()].map(
+  return [...Map.groupBy(short, ({ text }) => messageText(text)).values()].map(
     (same) =>
       say`Too few runs of ${abbreviateList([...new Set(same.map(({ drill }) => drill))])}: ${same[0]?.text ?? ""}`,
   );

@@ -9,9 +9,9 @@ import { RunAborted } from "../../../runner/abort.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline } from "../../../util/clock.ts";
-import { deferred, unlessAborted } from "../../../util/deferred.ts";
 import { programFile } from "../../../util/files/package-files.ts";
 import { startThread } from "../../../util/thread.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import type { ExerciseResult } from "../../exercises/app/run.ts";
 import { siblingRunDir } from "../../exercises/evidence/files.ts";
 import type { Ending, FromWeb, Links, WebSetup } from "../web/protocol.ts";
@@ -30,8 +30,8 @@ export async function openLivePage(
     workerData,
   });
   const [listening, delivered, stopping] = [
-    deferred<Links>(),
-    deferred<void>(),
+    Promise.withResolvers<Links>(),
+    Promise.withResolvers<void>(),
     new AbortController(),
   ];
   worker.on("message", (message: FromWeb) => {

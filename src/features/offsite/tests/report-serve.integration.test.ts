@@ -11,7 +11,6 @@ import { fakeBucket } from "../../../../test/support/fake-bucket.ts";
 import { captureIo } from "../../../../test/support/run-cli.ts";
 import { loadRegistry } from "../../../app/registry.ts";
 import { runCli } from "../../../cli/main.ts";
-import { deferred } from "../../../util/deferred.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { DAY_MS } from "../../../util/duration.ts";
 import { openBucket } from "../../buckets/clients/bucket.ts";
@@ -36,7 +35,7 @@ function copySamples(to: string): void {
 }
 
 async function serve(args: readonly string[], env = {}) {
-  const [stop, printed] = [new AbortController(), deferred<string>()];
+  const [stop, printed] = [new AbortController(), Promise.withResolvers<string>()];
   const io = {
     ...captureIo(dir, { env }).io,
     interrupted: stop.signal,

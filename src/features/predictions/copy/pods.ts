@@ -6,8 +6,8 @@ import type { Pod } from "../../../core/kube/objects.ts";
 import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
-import { deferred, unlessAborted } from "../../../util/deferred.ts";
 import { formatDuration } from "../../../util/duration.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import type { Manifest } from "./objects.ts";
 
@@ -51,7 +51,7 @@ export function openCopiedPods({ kube, signal }: ControlPlane): CopiedPods {
   const known = new Map<string, CopiedPod>();
   const undecided = new Set<CopiedPod>();
   let [serial, decidedAtMs] = [0, 0];
-  let settled = deferred<void>();
+  let settled = Promise.withResolvers<void>();
   let watch: Disposable | undefined;
 
   const decide = (pod: CopiedPod): void => {
@@ -145,7 +145,7 @@ export function openCopiedPods({ kube, signal }: ControlPlane): CopiedPods {
             say`the copy's scheduler has decided nothing for ${formatDuration(SLOWEST_MS)}`,
             say`check that this machine has free memory and disk space, and try again`,
           );
-        settled = deferred<void>();
+        settled = Promise.withResolvers<void>();
         using limit = deadline(say`waiting for the scheduler`, FORGOTTEN_MS, signal);
         await unlessAborted(settled.promise, limit.signal).catch((error: unknown) => {
           if (!limit.expired()) throw error;

@@ -1,7 +1,6 @@
 // Sets what was predicted beside what the drill measured. No verdict reads the result.
 
 import type { StepResult } from "../../../core/records/record.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import {
   classifyCourse,
   type Mark,
@@ -55,7 +54,7 @@ function markStep(
     counted.flatMap(({ links }) => links).findLast(([atMs]) => atMs <= endMs)?.[1] === true;
   // An exercise and a disposable cluster pick their nodes again.
   const isSameFault = loss.nodes.every((node) => victims.includes(node));
-  const changes = groupBy(
+  const changes = Map.groupBy(
     counted.flatMap((each) => each.changes).filter(([atMs]) => atMs >= madeAtMs && atMs <= endMs),
     ([, workload]) => workload,
   );

@@ -13,7 +13,6 @@ import { markup } from "../../../report/html/markup.ts";
 import { joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import {
   classifyCourse,
   type Mark,
@@ -53,7 +52,7 @@ function summarize(all: readonly MarkedPrediction[]): Text {
     ...workloads.map(({ mark }) => mark),
     ...Array.from({ length: unaffected }, (): Mark => "confirmed"),
   ]);
-  const counts = [...groupBy(marks, (mark) => mark)].map(
+  const counts = [...Map.groupBy(marks, (mark) => mark)].map(
     ([mark, own]) => say`${MARK_TEXT[mark]}: ${own.length}`,
   );
   return counts.length === 0 ? MARK_TEXT.untested : joinTexts(counts);

@@ -13,7 +13,6 @@ import {
 import { type Markup, markup } from "../../../report/html/markup.ts";
 import { joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { Answer, PredictedLoss, Prediction, WorkloadPrediction } from "../core/records.ts";
 import { countAnswers, sortWorstFirst } from "./order.ts";
 import {
@@ -106,7 +105,7 @@ function lossTable(losses: readonly Loss[]): Block {
 
 function matrix(losses: readonly Loss[]): readonly (Markup | false)[] {
   const columns = losses.slice(0, MAX_COLUMNS);
-  const byWorkload = groupBy(
+  const byWorkload = Map.groupBy(
     losses.flatMap(({ workloads }) => workloads),
     ({ workload }) => workload,
   );

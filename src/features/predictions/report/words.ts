@@ -4,7 +4,6 @@ import { sentence } from "../../../text/layout.ts";
 import { abbreviateList, joinTexts } from "../../../text/lists.ts";
 import { counted, oneOrMany, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { Answer, PredictedLoss, WorkloadPrediction } from "../core/records.ts";
 
 type Place = Pick<PredictedLoss, "how" | "by" | "name">;
@@ -112,7 +111,7 @@ export function describeCures(cures: readonly Text[], only: readonly Place[] = [
 
 /** Counts the answers, worst first, as in "stays down: 2, degraded: 14". */
 export function summarizeLoss({ workloads }: PredictedLoss<Text>): Text {
-  const counts = [...groupBy(workloads, ({ answer }) => answer)].map(
+  const counts = [...Map.groupBy(workloads, ({ answer }) => answer)].map(
     ([answer, own]) => say`${ANSWER_TEXT[answer]}: ${own.length}`,
   );
   return counts.length === 0 ? say`no workload is affected` : joinTexts(counts);

@@ -3,7 +3,6 @@
 import { getObjects, getPath, type RawKube } from "../../../core/kube/api-signs.ts";
 import type { WantedSetting } from "../../../core/target/process-settings.ts";
 import { say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { parseJson } from "../../../util/json.ts";
 import { attempt } from "../../predictions/read/read-list.ts";
 import type { PodSummary } from "../seen.ts";
@@ -131,19 +130,20 @@ export function listPodClients(pods: readonly PodSummary[]): readonly Client[] {
         return hosts.length === 0 ? [] : [{ id: of === "api" ? id : `${id}/etcd`, pod, of, hosts }];
       }),
     );
-  return [...groupBy(found, ({ id, hosts }) => `${id} ${hosts.join()}`).values()].flatMap((same) =>
-    same.slice(0, 1).map(({ id, pod, of, hosts }): Client => {
-      const isBound = same.length === 1 && (pod.isStatic || pod.owner?.kind === "DaemonSet");
-      return {
-        id,
-        name: say`the workload ${podClientId(pod)}`,
-        of,
-        hosts,
-        ...(isBound && pod.node !== null && { machine: pod.node }),
-        mayBeForeign: of === "etcd",
-        severity: pod.runsToEnd ? "low" : "high",
-      };
-    }),
+  return [...Map.groupBy(found, ({ id, hosts }) => `${id} ${hosts.join()}`).values()].flatMap(
+    (same) =>
+      same.slice(0, 1).map(({ id, pod, of, hosts }): Client => {
+        const isBound = same.length === 1 && (pod.isStatic || pod.owner?.kind === "DaemonSet");
+        return {
+          id,
+          name: say`the workload ${podClientId(pod)}`,
+          of,
+          hosts,
+          ...(isBound && pod.node !== null && { machine: pod.node }),
+          mayBeForeign: of === "etcd",
+          severity: pod.runsToEnd ? "low" : "high",
+        };
+      }),
   );
 }
 

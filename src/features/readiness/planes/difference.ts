@@ -3,7 +3,6 @@
 import type { SettingsRole } from "../../../core/target/process-settings.ts";
 import { joinNames, joinTexts } from "../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { RuleFinding } from "../rule.ts";
 import { PROGRAMS } from "./processes.ts";
 
@@ -47,7 +46,7 @@ export function joinMachines(some: readonly { readonly machine: string }[]): Tex
 
 /** The largest group first. */
 function listGroups(all: readonly MachineValue[]): readonly { value: string; names: Text }[] {
-  return [...groupBy(all, ({ value }) => value)]
+  return [...Map.groupBy(all, ({ value }) => value)]
     .toSorted(([, one], [, other]) => other.length - one.length)
     .map(([value, same]) => ({ value, names: joinMachines(same) }));
 }

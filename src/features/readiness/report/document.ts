@@ -27,7 +27,6 @@ import { ENVIRONMENT_TEXT, SEVERITY_TEXT } from "../../../report/terms.ts";
 import { joinDetails, joinWith } from "../../../text/layout.ts";
 import { listNames } from "../../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { PREDICTION_STYLE, predictionSections } from "../../predictions/report/sections.ts";
 import { describeMethod } from "../../predictions/report/text.ts";
 import type { ReadinessFinding, ReadinessReport, Severity } from "../core/records.ts";
@@ -214,7 +213,7 @@ function listOtherSections(report: ReadinessReport, showsAll: boolean): readonly
     ...part(
       "not-checked",
       say`Not checked`,
-      [...groupBy(notChecked, ({ why }) => why)].map(
+      [...Map.groupBy(notChecked, ({ why }) => why)].map(
         ([why, of]) => say`${listNames(of.map(({ rule }) => rule))}: ${why}`,
       ),
     ),

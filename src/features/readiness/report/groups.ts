@@ -4,7 +4,6 @@ import { SEVERITY_TEXT } from "../../../report/terms.ts";
 import { joinWith } from "../../../text/layout.ts";
 import { listNames } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { countAnswers } from "../../predictions/core/records.ts";
 import {
   type CheckedRule,
@@ -27,10 +26,10 @@ export function groupFindings({
   rules,
   findings,
 }: Pick<ReadinessReport, "rules" | "findings">): readonly FindingGroup[] {
-  const byRule = groupBy(findings, ({ rule }) => rule);
+  const byRule = Map.groupBy(findings, ({ rule }) => rule);
   const groups = rules.flatMap((rule): readonly FindingGroup[] => {
     const own = byRule.get(rule.id) ?? [];
-    return [...groupBy(own, ({ severity }) => severity)].map(([severity, alike], index) => ({
+    return [...Map.groupBy(own, ({ severity }) => severity)].map(([severity, alike], index) => ({
       rule,
       id: index === 0 ? rule.id : `${rule.id}-${severity}`,
       severity,
@@ -94,7 +93,7 @@ export function groupFixes({
   string,
   readonly ReadinessFinding[],
 ])[] {
-  return [...groupBy(findings, ({ fix }) => fix ?? rule.fix)];
+  return [...Map.groupBy(findings, ({ fix }) => fix ?? rule.fix)];
 }
 
 /** Names the checked target, as in "local:lab". */

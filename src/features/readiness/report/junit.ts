@@ -1,7 +1,6 @@
 // A check as JUnit XML: a test case for each rule.
 
 import { escapeXml, oneLine } from "../../../report/html/escape.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { isAtLeast, type ReadinessReport, type Severity } from "../core/records.ts";
 import { checkedTarget, groupFixes } from "./groups.ts";
 
@@ -10,7 +9,7 @@ import { checkedTarget, groupFixes } from "./groups.ts";
  * the case's output.
  */
 export function renderCheckJunit(report: ReadinessReport, failOn: Severity): string {
-  const byRule = groupBy(report.findings, ({ rule }) => rule);
+  const byRule = Map.groupBy(report.findings, ({ rule }) => rule);
   const cases = report.rules.map((rule) => {
     const { id, title } = rule;
     const findings = byRule.get(id) ?? [];

@@ -2,7 +2,6 @@
 import { objectName } from "../../../core/kube/objects.ts";
 import { ownerKey } from "../../../core/kube/pod-owner.ts";
 import { say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { indexBySelector } from "../../predictions/index-by-selector.ts";
 import { budgetManager, isMovedByOperator } from "../managed-budgets.ts";
 import { defineRule, type RuleFinding } from "../rule.ts";
@@ -21,11 +20,11 @@ export const disruptionBudgets = defineRule({
     const coverage = pods
       .map((pod) => ({ pod, by: covering(pod) }))
       .filter(({ by }) => by.length > 0);
-    const coveredBy = groupBy(
+    const coveredBy = Map.groupBy(
       coverage.flatMap(({ pod, by }) => by.map((budget) => ({ budget, pod }))),
       ({ budget }) => budget,
     );
-    const podsByOwner = groupBy(pods, ownerKey);
+    const podsByOwner = Map.groupBy(pods, ownerKey);
     const blocking = budgets.flatMap((budget): readonly RuleFinding[] => {
       const {
         expectedPods = 0,

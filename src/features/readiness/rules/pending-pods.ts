@@ -2,7 +2,6 @@
 import { ownerKey } from "../../../core/kube/pod-owner.ts";
 import { counted, say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { defineRule } from "../rule.ts";
 import { isPlaceholder } from "../workloads.ts";
 
@@ -30,7 +29,7 @@ export const pendingPods = defineRule({
         !isPlaceholder(pod) &&
         ageMinutes(pod) >= PENDING_MINUTES,
     );
-    return [...groupBy(stuck, ownerKey)].map(([owner, of]) => ({
+    return [...Map.groupBy(stuck, ownerKey)].map(([owner, of]) => ({
       subject: owner,
       what: say`${counted(of.length, "pod")} of ${owner} could not be scheduled for ${formatDuration(Math.max(...of.map(ageMinutes)) * MINUTE_MS)}.`,
       // A batch scheduler queues work as unscheduled pods.

@@ -4,7 +4,6 @@ import { isExposed, isForMetrics } from "../../../core/kube/service-purpose.ts";
 import { indexBarriers, isPinnedByName } from "../../../core/target/placement.ts";
 import { joinWith } from "../../../text/layout.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import {
   adviseSecondReplica,
   describeReplacement,
@@ -30,7 +29,7 @@ export const singleReplica = defineRule({
     const byKey = new Map(workloads.map((workload) => [workloadKey(workload), workload]));
     const replicas = findReplicas(workloads, pods);
     // Canary and blue-green deployments put several workloads behind one Service.
-    const behind = groupBy(
+    const behind = Map.groupBy(
       replicas.flatMap((each) => frontingServices(each, sendingTo)),
       (service) => service,
     );

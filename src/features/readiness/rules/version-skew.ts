@@ -1,7 +1,6 @@
 // A rule of `firedrill check`, which reads a cluster and reports its weak spots.
 import { counted, say } from "../../../text/say.ts";
 import { capNames } from "../../../util/cap-names.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { defineRule } from "../rule.ts";
 import { parseVersion } from "../versions.ts";
 
@@ -20,7 +19,7 @@ export const versionSkew = defineRule({
   judge: ({ version: server, nodes }) => {
     const serverMinor = parseVersion(server)?.minor;
     if (serverMinor === undefined) return [];
-    const byVersion = groupBy(nodes, ({ status }) => status?.nodeInfo?.kubeletVersion ?? "");
+    const byVersion = Map.groupBy(nodes, ({ status }) => status?.nodeInfo?.kubeletVersion ?? "");
     return [...byVersion].flatMap(([version, on]) => {
       // Simulated kubelets use other version formats, such as "kwok-0.7.0".
       const minor = version.startsWith("v") ? parseVersion(version)?.minor : undefined;

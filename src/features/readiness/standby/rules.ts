@@ -3,7 +3,6 @@
 import { abbreviateList } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { formatSize } from "../../../util/size.ts";
 import { defineRule, type Rule, type RuleFinding, type Unchecked } from "../rule.ts";
 import type { Both, DatabaseServer } from "./facts.ts";
@@ -199,7 +198,7 @@ const replication = defineRule({
     const writers = own.filter((each) => "system" in each).filter(({ isWritable }) => isWritable);
     if (writers.length + silent.length === 0)
       return [{ unchecked: say`no pod of this cluster is a PostgreSQL primary on port 5432` }];
-    const copies = groupBy(
+    const copies = Map.groupBy(
       standby.filter((each) => "system" in each),
       ({ system }) => system,
     );

@@ -7,7 +7,6 @@ import { queryNode } from "../../../nodes/access/run-script.ts";
 import { joinNames, joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { reading } from "../../backups/core/rebuild.ts";
 import { type ApiSetting, nodeAddresses } from "../../backups/nodes/layouts/blueprint.ts";
 import type { NewNode } from "../new-nodes/new-nodes.ts";
@@ -50,7 +49,7 @@ interface Difference {
 export async function checkSettings(context: CheckContext): Promise<Checked> {
   const { api, copy, ignore } = context;
   const { apiSettings } = copy.distribution.blueprint;
-  const wanted = groupBy(apiSettings, ({ name }) => name);
+  const wanted = Map.groupBy(apiSettings, ({ name }) => name);
   const registered = await listNewNodes(api, copy);
   const differences: Difference[] = [];
   const added: ApiSetting[] = [];
@@ -58,7 +57,7 @@ export async function checkSettings(context: CheckContext): Promise<Checked> {
     const server = await readServer(context, node, registered);
     if (server === null)
       return reading("unknown", say`no running API server was found on ${node.name}`);
-    for (const [name, uses] of groupBy(server.settings, (flag) => flag.name)) {
+    for (const [name, uses] of Map.groupBy(server.settings, (flag) => flag.name)) {
       if (wanted.has(name)) continue;
       if (ACCESS_FLAG.test(name) && !uses.every(({ isDefault }) => isDefault))
         differences.push({ node: node.name, name, kind: "added" });
@@ -156,7 +155,7 @@ function judgeDifferences(all: readonly Difference[], ignore: readonly string[])
 function describeDifferences(all: readonly Difference[]): Text {
   const nodesWith = ({ name, kind }: Difference): readonly string[] =>
     all.filter((each) => each.name === name && each.kind === kind).map(({ node }) => node);
-  const groups = groupBy(all, (each) => `${each.kind} ${nodesWith(each).join()}`);
+  const groups = Map.groupBy(all, (each) => `${each.kind} ${nodesWith(each).join()}`);
   const sentences = [...groups.values()].flatMap((group) => {
     const [first] = group;
     return first === undefined

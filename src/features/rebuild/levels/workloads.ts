@@ -7,7 +7,6 @@ import { findCondition } from "../../../core/kube/objects.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { findingText } from "../../backups/core/inspection.ts";
 import { reading } from "../../backups/core/rebuild.ts";
 import type { Original } from "../../backups/kit/original.ts";
@@ -123,7 +122,7 @@ async function readSituation({
     nodes,
     warnings,
     hasMirror: copy.mirror !== null,
-    pods: groupBy(pods, workloadName),
+    pods: Map.groupBy(pods, workloadName),
   };
 }
 

@@ -1,6 +1,5 @@
 // Groups a journal's runbook events, and finds when each runbook repaired its faults.
 import type { RunEvent } from "../../../core/records/event.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type { RunbookEnded, RunbookEvent, RunbookStarted } from "../core/records/runbook.ts";
 
 type TimedRunbookEvent = RunEvent & RunbookEvent;
@@ -22,7 +21,7 @@ export function isRunbookEvent(event: RunEvent): event is TimedRunbookEvent {
 
 export function collectRunbooks(journaled: readonly RunEvent[]): readonly RunbookFacts[] {
   const all = journaled.filter(isRunbookEvent);
-  return [...groupBy(all, ({ data }) => data.step).values()].flatMap((events) => {
+  return [...Map.groupBy(all, ({ data }) => data.step).values()].flatMap((events) => {
     const start = events.find((event) => event.type === "runbook.started");
     if (start === undefined) return [];
     const end = events.find((event) => event.type === "runbook.ended");

@@ -8,7 +8,6 @@ import type { Collected } from "../../../measure/fold/collect.ts";
 import type { Evidence } from "../../../measure/recovery.ts";
 import { mergeSpans, overlapMs } from "../../../measure/spans.ts";
 import { roundMs } from "../../../measure/timeline.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import type {
   Answers,
   RoleSpan,
@@ -34,14 +33,15 @@ export function traceSites(
   { run, entries, steps }: Collected,
   endMs: number,
 ): Pick<SitesResult, "names" | "roles" | "answers" | "cuts"> {
-  const roles = [...groupBy(siteData(entries, "site.seen"), ({ site }) => site).values()].flatMap(
-    (own) =>
-      own.map(({ site, role, atMs }, index) => ({
-        site,
-        role,
-        fromMs: atMs,
-        toMs: Math.max(atMs, own[index + 1]?.atMs ?? endMs),
-      })),
+  const roles = [
+    ...Map.groupBy(siteData(entries, "site.seen"), ({ site }) => site).values(),
+  ].flatMap((own) =>
+    own.map(({ site, role, atMs }, index) => ({
+      site,
+      role,
+      fromMs: atMs,
+      toMs: Math.max(atMs, own[index + 1]?.atMs ?? endMs),
+    })),
   );
   const cuts = steps.flatMap(({ intent, injectedAtMs, undone }) =>
     intent?.siteEffect?.cuts === undefined || injectedAtMs === null
@@ -147,7 +147,7 @@ function findSwitches(
       numbers: { lost: list("lost"), stranded: list("stranded") },
       ...(total("afterCut") > 0 && { afterCut: total("afterCut") }),
     };
-    const traffic = [...groupBy(answers, ({ probe }) => probe)].map(([probe, own]) =>
+    const traffic = [...Map.groupBy(answers, ({ probe }) => probe)].map(([probe, own]) =>
       followTraffic(probe, own, move, untilMs, evidence),
     );
     const fenceMs = measureFenceMs(collected, move.startedAtMs, term.fromMs);
@@ -175,7 +175,7 @@ function followTraffic(
   const since = (atMs: number | undefined): number | null =>
     atMs === undefined ? null : roundMs(atMs - startedAtMs);
   const series = evidence.timelines.get(probe)?.series;
-  const answered = [...groupBy(own, ({ site, answer }) => site ?? answer)].map(
+  const answered = [...Map.groupBy(own, ({ site, answer }) => site ?? answer)].map(
     ([by, runs]) => [by, runs.reduce((sum, { count }) => sum + count, 0)] as const,
   );
   return {

@@ -1,7 +1,6 @@
 // The book: the in-memory record of the numbered rows that a failover drill writes to two sites. It
 // tracks which site acknowledged each row, and where each has been seen. No I/O.
 import { WRITE } from "../../../core/probe.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { type DataLedgerWrite, formatRanges } from "../../databases/probes/ledger/compare.ts";
 import type { LostRows } from "../core/records.ts";
 
@@ -76,7 +75,7 @@ export function openBook(): Book {
     listLost: (found) => {
       const kept = new Set(found);
       const missing = writes.filter(({ n, code }) => code === WRITE.acked && !kept.has(n));
-      return [...groupBy(missing, ({ term }) => term).values()].map((all) => {
+      return [...Map.groupBy(missing, ({ term }) => term).values()].map((all) => {
         const rows = all.filter(({ n }) => n > 0);
         const stranded = rows.filter(({ isReadBack }) => isReadBack);
         const numbers = { lost: formatRanges(rows), stranded: formatRanges(stranded) };

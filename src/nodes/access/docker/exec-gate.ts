@@ -4,7 +4,7 @@
 
 import { say } from "../../../text/say.ts";
 import { DeadlineError, deadline } from "../../../util/clock.ts";
-import { type Deferred, deferred, unlessAborted } from "../../../util/deferred.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 
 /**
  * Maximum wait for pending starts before the gate closes anyway; by then the program is already
@@ -15,8 +15,8 @@ const STARTS_MS = 20_000;
 /** Admits any number of callers until it is closed. */
 export class ExecGate {
   #inside = 0;
-  #empty: Deferred<void> | null = null;
-  #closed: Deferred<void> | null = null;
+  #empty: PromiseWithResolvers<void> | null = null;
+  #closed: PromiseWithResolvers<void> | null = null;
 
   /** Waits until the gate is open. Dispose once the program has started or exited. */
   async enter(signal: AbortSignal): Promise<Disposable> {
@@ -34,7 +34,7 @@ export class ExecGate {
   /** Blocks new callers and waits for current ones. Dispose to reopen. */
   async close(signal: AbortSignal): Promise<Disposable> {
     while (this.#closed !== null) await unlessAborted(this.#closed.promise, signal);
-    const closed = deferred<void>();
+    const closed = Promise.withResolvers<void>();
     this.#closed = closed;
     const open = (): void => {
       this.#closed = null;
@@ -51,7 +51,7 @@ export class ExecGate {
 
   async #whenEmpty(signal: AbortSignal): Promise<void> {
     if (this.#inside === 0) return;
-    this.#empty = deferred<void>();
+    this.#empty = Promise.withResolvers<void>();
     using budget = deadline(say`starting programs on the node`, STARTS_MS, signal);
     try {
       await unlessAborted(this.#empty.promise, budget.signal);

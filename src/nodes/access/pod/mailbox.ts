@@ -7,7 +7,6 @@ import type { KubeClient } from "../../../core/kube/client.ts";
 import type { KubeMeta } from "../../../core/kube/objects.ts";
 import { quote } from "../../../system/shell-session.ts";
 import { monoMs } from "../../../util/clock.ts";
-import { deferred } from "../../../util/deferred.ts";
 import { randomHex } from "../../../util/random.ts";
 import type { NodeResult } from "../node-access.ts";
 import type { Secret } from "./objects.ts";
@@ -71,7 +70,7 @@ export function openMailbox(
     const expiry = offsetMs === null ? 0 : Math.ceil((startedMs + offsetMs + timeoutMs) / 1000) + 1;
     const id = [pod, client, serial, Math.ceil(timeoutMs / 1000), expiry].join(".");
     const body = gzipSync(`set -- ${args.map(quote).join(" ")}\n${text}\n`).toString("base64");
-    const reply = deferred<NodeResult>();
+    const reply = Promise.withResolvers<NodeResult>();
     let [isPosted, isAnswered] = [false, false];
     waiting.set(id, (answer) => {
       const parsed = isAnswered ? null : parseReply(id, answer);

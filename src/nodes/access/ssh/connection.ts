@@ -7,9 +7,9 @@ import { type RunningTool, startTool } from "../../../system/exec.ts";
 import { SessionLost, ShellSession } from "../../../system/shell-session.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
-import { unlessAborted } from "../../../util/deferred.ts";
 import { makeFolder } from "../../../util/files/make-folder.ts";
 import { randomHex } from "../../../util/random.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import { loginArgs, SHELL_SETUP, shellArgs } from "./command.ts";
 import {
   type LoginTrouble,

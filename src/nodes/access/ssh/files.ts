@@ -11,8 +11,8 @@ import { quote } from "../../../system/shell-session.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline } from "../../../util/clock.ts";
-import { deferred, unlessAborted } from "../../../util/deferred.ts";
 import { randomHex } from "../../../util/random.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import { fileError } from "../file-trouble.ts";
 import type { NodeAccess } from "../node-access.ts";
 
@@ -150,7 +150,7 @@ async function runTransfer(
 
 /** Passes through everything after the marker line. */
 function afterMark(mark: string): { readonly body: Transform; readonly begun: Promise<void> } {
-  const begun = deferred<void>();
+  const begun = Promise.withResolvers<void>();
   const line = Buffer.from(`\n${mark}\n`);
   let before: Buffer | null = Buffer.alloc(0);
   const body = new Transform({

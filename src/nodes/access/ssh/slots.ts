@@ -1,11 +1,11 @@
 // Limits how many SSH logins or file copies run at once. The others wait in order of arrival.
 
-import { type Deferred, deferred, unlessAborted } from "../../../util/deferred.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 
 /** A FIFO semaphore. */
 export class Slots {
   #free: number;
-  readonly #waiting: Deferred<void>[] = [];
+  readonly #waiting: PromiseWithResolvers<void>[] = [];
 
   constructor(count: number) {
     this.#free = count;
@@ -20,7 +20,7 @@ export class Slots {
   }
 
   async #turn(signal: AbortSignal): Promise<void> {
-    const turn = deferred<void>();
+    const turn = Promise.withResolvers<void>();
     this.#waiting.push(turn);
     try {
       await unlessAborted(turn.promise, signal);

@@ -7,7 +7,6 @@ import { isLive } from "../../../core/kube/pod-status.ts";
 import { retryRead } from "../../../core/patient-read.ts";
 import { bestEffort, orUnknown } from "../../../util/attempt.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { waitWhile } from "../../../util/poll.ts";
 import type { PodEviction } from "./pods.ts";
 
@@ -33,7 +32,7 @@ export function watchReplacements(
     if (listHeldUp().length === 0) return false;
     const list = await orUnknown(retryRead(() => kube.list<Pod>("pods", {}, signal), signal));
     if (list === null) return true;
-    const byOwner = groupBy(list.items, podOwnerName);
+    const byOwner = Map.groupBy(list.items, podOwnerName);
     for (const owner of owners) {
       const pods = byOwner.get(owner) ?? [];
       crashes.update(owner, pods, Math.max(1, pods.filter(isLive).length), monoMs());

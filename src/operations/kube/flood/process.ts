@@ -10,9 +10,9 @@ import type { FloodEvidence, FloodWindow } from "../../../core/kube/control-plan
 import { say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline } from "../../../util/clock.ts";
-import { deferred, unlessAborted } from "../../../util/deferred.ts";
 import { programFile } from "../../../util/files/package-files.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import type { FloodLine, FloodSettings } from "./settings.ts";
 
 interface Flood {
@@ -44,7 +44,7 @@ export async function startFlood(
   const ended = bestEffort(once(process, "close"));
   const flood: Flood = { process, ended, last: null };
   floods.set(settings.tag, flood);
-  const risen = deferred<FloodEvidence>();
+  const risen = Promise.withResolvers<FloodEvidence>();
   let errorOutput = "";
   process.stderr.on("data", (piece: Buffer) => {
     errorOutput = `${errorOutput}${piece.toString("utf8")}`.slice(-2000);

@@ -6,7 +6,6 @@ import type { KubeObject } from "../../../core/kube/objects.ts";
 import { recordField } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { FLOOD_RESOURCES } from "../flood/ops.ts";
 import { unlessRefused } from "./webhooks.ts";
 
@@ -30,7 +29,7 @@ export async function findFloods(
       }),
     ),
   );
-  return [...groupBy(found.flat(), ({ tag }) => tag)].map(([tag, objects]) => {
+  return [...Map.groupBy(found.flat(), ({ tag }) => tag)].map(([tag, objects]) => {
     const what = objects.map(({ resource, name }) => `${resource}/${name}`).join(", ");
     // Objects with another name are not ours, even if they carry our label.
     const isOurs = objects.some(({ name }) => name === floodName(tag));

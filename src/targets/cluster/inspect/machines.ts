@@ -11,7 +11,6 @@ import {
 import { say } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { deadline, monoMs, sleep } from "../../../util/clock.ts";
-import { deferred } from "../../../util/deferred.ts";
 import type { NodeScan } from "../context.ts";
 import { type NodeSetup, scanNode } from "./scan.ts";
 
@@ -169,7 +168,7 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
 }
 
 async function whenAborted(signal: AbortSignal): Promise<null> {
-  const ended = deferred<null>();
+  const ended = Promise.withResolvers<null>();
   if (signal.aborted) return null;
   signal.addEventListener("abort", () => ended.resolve(null), { once: true });
   return ended.promise;

@@ -7,7 +7,6 @@ import { findComponent } from "../../../core/kube/client.ts";
 import { findMember } from "../../../core/target/view.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { say } from "../../../text/say.ts";
-import { deferred } from "../../../util/deferred.ts";
 import { defaultMember } from "../places.ts";
 import { type ClusterReader, createClusterReader, leaseHolder } from "./reader.ts";
 
@@ -227,7 +226,7 @@ describe("an unavailable machine", () => {
   test("a slow power query is reported by the next read", async () => {
     await look();
     nodeOf("cp-2").silent = true;
-    const told = deferred<"paused">();
+    const told = Promise.withResolvers<"paused">();
     nodeOf("cp-2").onPower = async () => told.promise;
     expect((await look()).machines?.[1]?.power).toBe("silent");
     told.resolve("paused");

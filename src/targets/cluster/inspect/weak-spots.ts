@@ -12,7 +12,6 @@ import { findMember, type MemberView } from "../../../core/target/view.ts";
 import type { FoundEtcd } from "../../../nodes/layouts/layout.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { isLocalHost, urlHost } from "../../../util/net/address.ts";
 import type { ClusterContext, ClusterMember } from "../context.ts";
 import { refreshMember } from "../repaired-members.ts";
@@ -121,7 +120,7 @@ async function checkKubeadm(
   const configured = await orUnknown(readConfiguredFolder(kube, signal));
   if (configured === undefined) return [];
   const moved = pods.filter(({ dataDir }) => dataDir !== (configured ?? layout.etcd.usual.dataDir));
-  return [...groupBy(moved, ({ dataDir }) => dataDir)].map(([folder, same]) => {
+  return [...Map.groupBy(moved, ({ dataDir }) => dataDir)].map(([folder, same]) => {
     const names = same.map(({ machine }) => machine.name).join(", ");
     return configured === null
       ? spot(

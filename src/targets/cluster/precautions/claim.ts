@@ -16,7 +16,6 @@ import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
-import { groupBy } from "../../../util/group-by.ts";
 import { randomHex } from "../../../util/random.ts";
 import type { ClusterContext } from "../context.ts";
 import {
@@ -152,7 +151,7 @@ export async function claimCluster(
 /** Claims of dead runners. `recover` takes them over, so they need no operation. */
 export async function claimResidue(site: Site, signal: AbortSignal): Promise<readonly Residue[]> {
   const { marks } = await readMarks(markedMachines(site.machines), TIMING, signal);
-  const left = groupBy(
+  const left = Map.groupBy(
     [...marks].filter(([, { isAlive }]) => !isAlive),
     ([, { text }]) => text,
   );

@@ -10,8 +10,8 @@ import { joinTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline } from "../../../util/clock.ts";
-import { deferred, unlessAborted } from "../../../util/deferred.ts";
 import { randomHex } from "../../../util/random.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import { type Channel, openChannel } from "./channel.ts";
 import { FAR_END_PERL } from "./frames.ts";
 
@@ -83,7 +83,7 @@ async function startOn(
     [FAR_END_PERL, device, ...places],
   ];
   const tool = await startTool("docker", argv.flat());
-  const first = deferred<null>();
+  const first = Promise.withResolvers<null>();
   let hear = (): void => {
     hear = onPong;
     first.resolve(null);

@@ -7,7 +7,6 @@ import { type AddressInfo, createServer, type Server, type Socket } from "node:n
 import { errorText } from "../../../core/errors.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { every, monoMs, sleep } from "../../../util/clock.ts";
-import { deferred } from "../../../util/deferred.ts";
 import { type FarEnd, type RelaySettings, startFarEnd } from "./container.ts";
 import { PING_EVERY_MS, type Pulse, trackPulse } from "./pulse.ts";
 
@@ -79,7 +78,7 @@ async function listen(accept: (socket: Socket) => void): Promise<Server> {
 }
 
 async function untilFailed(far: FarEnd, pulse: Pulse): Promise<Text> {
-  const silent = deferred<Text>();
+  const silent = Promise.withResolvers<Text>();
   using _checks = every(PING_EVERY_MS, () => {
     if (pulse.isSilent()) silent.resolve(say`it stopped answering`);
   });

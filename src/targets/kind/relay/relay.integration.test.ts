@@ -11,7 +11,6 @@ import { type FakePrograms, fakePrograms } from "../../../../test/support/fake-p
 import { startTool } from "../../../system/exec.ts";
 import { freePort } from "../../../system/tied-process.ts";
 import { messageText } from "../../../text/say.ts";
-import { deferred } from "../../../util/deferred.ts";
 import { encodeFrame, FAR_END_PERL, FRAME } from "./frames.ts";
 import { openRelay, type Relay } from "./relay.ts";
 
@@ -67,7 +66,7 @@ async function ask(socket: Socket, text: string): Promise<string> {
 test("a download of many windows arrives whole, and so does an upload", async () => {
   fakeDocker();
   const bytes = randomBytes(5_000_000);
-  const uploaded = deferred<Buffer>();
+  const uploaded = Promise.withResolvers<Buffer>();
   const source = await node((socket) => socket.end(bytes));
   const sink = await node((socket) => void buffer(socket).then(uploaded.resolve));
   await using relay = await open([source, sink]);
@@ -104,7 +103,7 @@ test("a frozen node and a caller that doesn't read leave their connections open,
 
 test("a caller that hangs up closes the node's connection", async () => {
   fakeDocker();
-  const closed = deferred<void>();
+  const closed = Promise.withResolvers<void>();
   const place = await node((socket) => socket.once("close", () => closed.resolve()).pipe(socket));
   await using relay = await open([place]);
   const socket = dial(relay, place);
@@ -120,7 +119,7 @@ test.for([
   const fake = fakeDocker();
   const place = await echo();
   await using relay = await open([place]);
-  const [failed, gap] = [deferred<string>(), deferred<number>()];
+  const [failed, gap] = [Promise.withResolvers<string>(), Promise.withResolvers<number>()];
   using _watch = relay.watch({
     onGap: (fromMs, toMs) => gap.resolve(toMs - fromMs),
     onFailure: (why) => failed.resolve(messageText(why)),

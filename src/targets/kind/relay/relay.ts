@@ -3,11 +3,11 @@
 import { createError, errorText, type FiredrillError } from "../../../core/errors.ts";
 import type { RelayListener, TargetRelay } from "../../../core/target/relay.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { deferred, unlessAborted } from "../../../util/deferred.ts";
 import { programFile } from "../../../util/files/package-files.ts";
 import type { RelayedPorts } from "../../../util/net/relayed.ts";
 import { holdsWithin } from "../../../util/poll.ts";
 import { startThread } from "../../../util/thread.ts";
+import { unlessAborted } from "../../../util/unless-aborted.ts";
 import type { RelaySettings } from "./container.ts";
 import type { RelayNews } from "./near-end.ts";
 
@@ -28,7 +28,7 @@ export async function openRelay(settings: RelaySettings, signal: AbortSignal): P
     workerData: settings,
   });
   const listeners = new Set<RelayListener>();
-  const started = deferred<void>();
+  const started = Promise.withResolvers<void>();
   let ports: readonly number[] = [];
   let down: Text | null = null;
   let failures = 0;

@@ -6,7 +6,6 @@ import { createError, errorLine } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { say } from "../../../text/say.ts";
 import { every, monoMs } from "../../../util/clock.ts";
-import { deferred } from "../../../util/deferred.ts";
 import type { Json } from "../../../util/json.ts";
 import { operatingSystem } from "../../../util/os/index.ts";
 import { bootId, isAlive } from "../../../util/process-identity.ts";
@@ -64,7 +63,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
   using folder = watchFolder(paths);
   const names = target.members.map(({ name }) => name);
   const links = createLinks(names, freshSeed());
-  const ended = deferred<void>();
+  const ended = Promise.withResolvers<void>();
   let goingDown: Promise<readonly string[]> | null = null;
 
   const persist = (): void => {

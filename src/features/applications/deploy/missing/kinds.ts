@@ -1,7 +1,6 @@
 // Finds the objects whose kind the cluster won't know: it has no definition, or its API was removed.
 import { SUPPORTED } from "../../../../core/versions.ts";
 import { say } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { apiGroup, isCustomResource, isDefinition, type ManifestObject } from "../documents.ts";
 import type { SetUpProblem } from "../problems.ts";
 import { type Entry, type Missing, readHook, type Sources, textAt } from "./manifests.ts";
@@ -51,7 +50,7 @@ export function findRemovedApis(
   kubeVersion: string | null,
 ): readonly Missing[] {
   const ownMinor = Number((kubeVersion ?? SUPPORTED.Kubernetes.oldest).split(".")[1]);
-  const used = groupBy(
+  const used = Map.groupBy(
     entries.filter(({ isInstalled }) => isInstalled),
     ({ source, object }) => `${source.label} ${object.apiVersion} ${object.kind}`,
   );
@@ -81,7 +80,7 @@ export function findUndefinedKinds(
   entries: readonly Entry[],
 ): readonly Missing[] {
   const definitions = entries.filter(({ object }) => isDefinition(object));
-  const definedBy = groupBy(
+  const definedBy = Map.groupBy(
     definitions,
     ({ object }) => `${textAt(object, "spec", "names", "kind")}.${textAt(object, "spec", "group")}`,
   );
@@ -94,7 +93,7 @@ export function findUndefinedKinds(
     const hasDefiner =
       findWriters(entries.filter(isInTime))("customresourcedefinitions") ||
       entries.some(({ kind }) => kind === "APIService");
-    const byKind = groupBy(used, ({ object }) => `${object.kind}.${apiGroup(object)}`);
+    const byKind = Map.groupBy(used, ({ object }) => `${object.kind}.${apiGroup(object)}`);
     return [...byKind].flatMap(([kind, same]): readonly Missing[] => {
       // helm checks a hook's kind only when its turn comes.
       const isCertain = !hasDefiner || (index === 0 && !same.every(isChartHook));

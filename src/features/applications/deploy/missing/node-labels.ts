@@ -2,7 +2,6 @@
 import { CONTROL_PLANE_LABEL } from "../../../../core/kube/node-roles.ts";
 import { abbreviateList, distinctTexts } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import {
   describeEntry,
   type Entry,
@@ -39,7 +38,7 @@ export function findMissingLabels(
     .filter(({ kind, isInstalled }) => isInstalled && kind !== "DaemonSet")
     .flatMap((pod) => listAbsent(pod.spec, isAbsent).map((wanted) => ({ pod, wanted })));
   const mayAppear = findWriters(entries)("nodes") || mayChangePods(entries);
-  return [...groupBy(lacks, ({ wanted }) => describeLabel(wanted))].map(([label, same]) => {
+  return [...Map.groupBy(lacks, ({ wanted }) => describeLabel(wanted))].map(([label, same]) => {
     const users = abbreviateList(distinctTexts(same.map(({ pod }) => describeEntry(pod))), 3);
     return {
       isCertain: !mayAppear && same.some(({ pod }) => pod.isAwaited),

@@ -2,7 +2,6 @@
 import { isSystemNamespace } from "../../../../core/kube/workload-status.ts";
 import { abbreviateList, distinctTexts } from "../../../../text/lists.ts";
 import { say, type Text } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import {
   describeEntry,
   type Entry,
@@ -61,8 +60,8 @@ export function findMissingObjects(
   const gaps = listGaps(entries, pods);
   const isCertain = ({ kind, isOptional, pod }: Gap): boolean =>
     pod.isAwaited && !isOptional && !mayWrite(KINDS[kind].resource);
-  const byObject = [...groupBy(gaps, ({ kind, id }) => `${kind} ${id}`).values()];
-  const groups = groupBy(byObject, (same) => `${same[0]?.kind} ${same.some(isCertain)}`);
+  const byObject = [...Map.groupBy(gaps, ({ kind, id }) => `${kind} ${id}`).values()];
+  const groups = Map.groupBy(byObject, (same) => `${same[0]?.kind} ${same.some(isCertain)}`);
   return [...groups.values()].flatMap((objects): readonly Missing[] => {
     const [first = []] = objects;
     const kind = first[0]?.kind;
@@ -85,7 +84,7 @@ export function findMissingObjects(
 
 /** Lists each reference that no source satisfies in time. */
 export function listGaps(entries: readonly Entry[], pods: readonly PodEntry[]): readonly Gap[] {
-  const known = groupBy(
+  const known = Map.groupBy(
     entries.filter(({ isInstalled }) => isInstalled),
     ({ kind, namespace, name }) => `${kind} ${identify(kind, namespace, name)}`,
   );

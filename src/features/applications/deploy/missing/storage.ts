@@ -2,7 +2,6 @@
 // makes a folder on one node.
 import { abbreviateList, distinctTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import {
   describeEntry,
   type Entry,
@@ -40,7 +39,7 @@ export function findMissingStorage(
   const mayProvision = findWriters(entries)("persistentvolumes");
   const mayBind = mayProvision || entries.some(changesBinding);
   const claims = listOpenClaims(entries, pods);
-  const groups = groupBy(claims, ({ className, sharedMode }) => `${className} ${sharedMode}`);
+  const groups = Map.groupBy(claims, ({ className, sharedMode }) => `${className} ${sharedMode}`);
   return [...groups.values()].flatMap((same) => {
     const [first] = same;
     if (first === undefined) return [];

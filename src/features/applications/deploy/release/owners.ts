@@ -5,7 +5,6 @@ import { controls } from "../../../../core/application/workloads.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import type { KubeObject, OwnerReference, Pod, Workload } from "../../../../core/kube/objects.ts";
 import { findController } from "../../../../core/kube/pod-owner.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { ownField, parseJson } from "../../../../util/json.ts";
 import { type ClusterObjects, isOwnedBy } from "../readiness.ts";
 
@@ -124,7 +123,7 @@ function attachPods(
     return chain;
   };
   const pairs = pods.flatMap((pod) => listAncestors(pod).map((owner) => ({ pod, owner })));
-  const byOwner = groupBy(pairs, ({ owner }) => owner);
+  const byOwner = Map.groupBy(pairs, ({ owner }) => owner);
   return owners.map((object) => ({
     object,
     pods: (byOwner.get(object) ?? []).map(({ pod }) => pod),

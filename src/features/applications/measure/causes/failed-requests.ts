@@ -5,7 +5,6 @@ import { SAMPLE } from "../../../../core/probe.ts";
 import type { ProbePlaced } from "../../../../core/records/customers.ts";
 import { type Series, SPARED } from "../../../../measure/series.ts";
 import { mergeSpans, type Span } from "../../../../measure/spans.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { isNear, LAG_MS } from "./pod-events.ts";
 
 /** `gateway`: a route's controller got no answer. `answer`: the application sent an error. */
@@ -115,7 +114,7 @@ export function isCommon(
   requests: readonly FailedRequest[],
   matches: (request: FailedRequest) => boolean,
 ): boolean {
-  return [...groupBy(requests, ({ placed }) => placed.probe).values()].some(
+  return [...Map.groupBy(requests, ({ placed }) => placed.probe).values()].some(
     (own) => own.filter(matches).length >= MIN_SHARE * own.length,
   );
 }

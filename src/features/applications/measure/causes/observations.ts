@@ -4,7 +4,6 @@ import { SAMPLE } from "../../../../core/probe.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import { formatDuration } from "../../../../util/duration.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import type { Observation, PodDiagnosis } from "../../core/records.ts";
 import type { PodPhase } from "../pod-history.ts";
 import type { FailedRequest } from "./failed-requests.ts";
@@ -44,7 +43,7 @@ export function listObservations(failure: Failure): readonly Observation<Text>[]
 
 function describeRequests({ requests, faultAtMs }: Failure): readonly Text[] {
   const since = (atMs: number): string => formatDuration(Math.max(0, Math.round(atMs - faultAtMs)));
-  const groups = groupBy(
+  const groups = Map.groupBy(
     requests.toSorted((a, b) => a.toMs - b.toMs),
     (each) => [describeWay(each), each.code, findMoment(each)].join(),
   );

@@ -3,7 +3,6 @@
 
 import type { Disruption } from "../../../../core/application/disruption.ts";
 import type { Span } from "../../../../measure/spans.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import type { PodPhase } from "../pod-history.ts";
 
 /** The API learns of a process late, and the nodes learn of the API's view later still. */
@@ -11,7 +10,7 @@ export const LAG_MS = 2000;
 
 /** Splits a workload's history into one for each pod. */
 export function splitByPod(history: readonly PodPhase[]): readonly (readonly PodPhase[])[] {
-  return [...groupBy(history, ({ pod }) => pod).values()];
+  return [...Map.groupBy(history, ({ pod }) => pod).values()];
 }
 
 /** Lists the times from each serving pod's deletion until it was gone. */

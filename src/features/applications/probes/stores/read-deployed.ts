@@ -23,7 +23,6 @@ import { hasPodFinished } from "../../../../core/kube/pod-status.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
 import { isOwnPod } from "../../../../core/records/reach.ts";
 import { compareText } from "../../../../util/compare.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 
 export interface DeployedWorkload {
   readonly name: string;
@@ -61,7 +60,7 @@ export async function readDeployed(kube: Kube, signal: AbortSignal): Promise<Dep
     .toSorted((a, b) =>
       compareText(b.metadata.creationTimestamp ?? "", a.metadata.creationTimestamp ?? ""),
     );
-  const running = groupBy(
+  const running = Map.groupBy(
     pods.filter(
       (pod) => ownerKind(pod) !== "Job" && !isMirrorPod(pod) && (!isOwnPod(pod) || isStandIn(pod)),
     ),

@@ -9,7 +9,6 @@ import { ownerKind } from "../../../../core/kube/pod-owner.ts";
 import { isLive, isPodHealthy } from "../../../../core/kube/pod-status.ts";
 import { readWorkloadStatus } from "../../../../core/kube/workload-status.ts";
 import type { Journal } from "../../../../journal/journal.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { assessReplicas, type ReplicaState } from "./assess-replicas.ts";
 import { findController, listOwnKind, type MirrorWorkloads } from "./mirror-workloads.ts";
 import { recordPodChanges } from "./record-pod-changes.ts";
@@ -45,7 +44,7 @@ export function followReplicas(
   const recorder = recordPodChanges(journal, () => mirrored.pods.isInSight());
   const firstPods = new Map<string, readonly Pod[]>();
   const update = (): void => {
-    const byWorkload = groupBy(mirrored.pods.list(), (pod) => findWorkloadName(pod, names));
+    const byWorkload = Map.groupBy(mirrored.pods.list(), (pod) => findWorkloadName(pod, names));
     for (const traits of workloads) {
       const { name } = traits;
       const own = byWorkload.get(name) ?? [];

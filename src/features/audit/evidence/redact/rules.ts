@@ -65,13 +65,13 @@ export function redactText(
     ...(fields.has("address") ? names.address.filter((host) => !LOOPBACK.test(host)) : []),
   ];
   const sources = [
-    ...longestFirst(words).map(escapeRegExp),
-    ...(fields.has("key") ? longestFirst(names.key).map(escapeRegExp) : []),
+    ...longestFirst(words).map(RegExp.escape),
+    ...(fields.has("key") ? longestFirst(names.key).map(RegExp.escape) : []),
     ...(fields.has("operator") ? PATTERNS.operator : []).map(({ source }) => source),
     ...(fields.has("address") ? PATTERNS.address : []).map(({ source }) => source),
     ...(fields.has("path") ? PATTERNS.path : []).map(({ source }) => source),
     ...longestFirst(literals).map(
-      (name) => `(?<![\\p{L}\\p{N}])${escapeRegExp(name)}(?![\\p{L}\\p{N}])`,
+      (name) => `(?<![\\p{L}\\p{N}])${RegExp.escape(name)}(?![\\p{L}\\p{N}])`,
     ),
     ...(fields.has("ticket") ? PATTERNS.ticket : []).map(({ source }) => source),
   ];
@@ -89,8 +89,4 @@ function longestFirst(values: readonly string[]): readonly string[] {
   return [...new Set(values)]
     .filter((value) => value !== "")
     .sort((a, b) => b.length - a.length || (a < b ? -1 : 1));
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&");
 }

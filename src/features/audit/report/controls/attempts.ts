@@ -2,7 +2,6 @@
 // use both, so that a failed run appears under every control that its pass would have counted for.
 import { targetArgument } from "../../../../core/records/subject.ts";
 import { compareText } from "../../../../util/compare.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { attemptCluster, groupRuns, type IndexRow } from "../history/attempts.ts";
 import type { IndexInput } from "../history/model.ts";
 import type { ObjectiveSummary, RunSummary } from "../history/summary.ts";
@@ -31,7 +30,7 @@ export function auditAttempts(input: IndexInput): readonly AuditedAttempt[] {
   const { runs, attempts, drills: known = [] } = input;
   const ledger = new Map(attempts.map((each) => [each.run, each]));
   const shownByPlaybook = new Map(
-    [...groupBy(runs, ({ record }) => record.playbook.name)].map(([name, own]) => [
+    [...Map.groupBy(runs, ({ record }) => record.playbook.name)].map(([name, own]) => [
       name,
       mergeTopics(own.map(({ record }) => shownTopics(record, known))),
     ]),

@@ -7,7 +7,6 @@ import { htmlPage } from "../../../../report/html/page.ts";
 import { list, paragraph, section, table } from "../../../../report/html/parts.ts";
 import { plural } from "../../../../text/count.ts";
 import { ENGLISH, messageText } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { outcomesText, relativeLink } from "../history/playbook.ts";
 import type { AuditedAttempt, Topics } from "./attempts.ts";
 import { CONTROLS, type Control } from "./controls.ts";
@@ -80,7 +79,7 @@ function describeAttempt(attempt: AuditedAttempt, control: Control): Row["runs"]
 
 /** Controls that a playbook names, but under which none of its attempts is listed. */
 function unsupportedControls(attempts: readonly AuditedAttempt[]): readonly string[] {
-  return [...groupBy(attempts, ({ playbook }) => playbook)].flatMap(([playbook, own]) => {
+  return [...Map.groupBy(attempts, ({ playbook }) => playbook)].flatMap(([playbook, own]) => {
     const listed = new Set(controlRows(own).map(({ control }) => control.tag));
     const named = new Set(own.flatMap(({ entry }) => entry?.record.playbook.controls ?? []));
     return [...named]

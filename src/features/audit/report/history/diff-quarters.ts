@@ -2,7 +2,6 @@
 // reports a change only if the ranges don't overlap.
 
 import { type Message, say } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import {
   groupRuns,
   type IndexAttempt,
@@ -120,7 +119,7 @@ function diffObjectives(
   const groupKey = ({ objective, environment }: Measured): string =>
     JSON.stringify([objective.id, objective.definition, environment]);
   const [before, after] = [a, b].map((runs) =>
-    groupBy(
+    Map.groupBy(
       runs.flatMap((run) =>
         run.objectives.map(
           (objective): Measured => ({ objective, environment: environmentClass(run.target) }),

@@ -1,5 +1,4 @@
 // Groups attempts by what they drilled, for both a folder's index and a bucket's records.
-import { groupBy } from "../../../../util/group-by.ts";
 
 export interface SubjectKey {
   readonly playbook: string;
@@ -56,11 +55,13 @@ export function groupBySubject<T>(
   const described = attempts.map((attempt) => ({ ...describe(attempt), attempt }));
   const retirementByRun = new Map(retirements.map((each) => [each.run, each]));
   return [
-    ...groupBy(described, ({ playbook, target }) => JSON.stringify([playbook, target])).values(),
+    ...Map.groupBy(described, ({ playbook, target }) =>
+      JSON.stringify([playbook, target]),
+    ).values(),
   ].flatMap((playbookAttempts) => {
     const firstKnown = playbookAttempts.find(({ subject }) => subject !== null)?.subject ?? null;
     let neighbour = firstKnown ?? "";
-    const groups = groupBy(playbookAttempts, ({ subject, canJoin }) => {
+    const groups = Map.groupBy(playbookAttempts, ({ subject, canJoin }) => {
       neighbour = subject ?? neighbour;
       return subject ?? (canJoin ? neighbour : "");
     });

@@ -8,13 +8,12 @@ import { textTable } from "../../../../report/text-table.ts";
 import { concat, joinWith, lookUpWord } from "../../../../text/layout.ts";
 import { listNames } from "../../../../text/lists.ts";
 import { ENGLISH, type Language, messageText, say, type Text } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { subjectName } from "./subjects.ts";
 import type { Trend, TrendPoint } from "./trend.ts";
 
 /** One block for each objective of a subject, oldest run first; each line ends in a newline. */
 export function renderTrend({ points, problems }: Trend, language: Language = ENGLISH): string {
-  const groups = groupBy(points, ({ playbook, target, subject, objective }) =>
+  const groups = Map.groupBy(points, ({ playbook, target, subject, objective }) =>
     JSON.stringify([playbook, target, subject, objective]),
   );
   const blocks = [...groups.values()].map((members) => {

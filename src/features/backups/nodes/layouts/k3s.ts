@@ -4,7 +4,6 @@ import { type AnyObject, getPath, getString } from "../../../../core/kube/api-si
 import { CONTROL_PLANE_LABEL } from "../../../../core/kube/node-roles.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { type Message, say } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { parseJson } from "../../../../util/json.ts";
 import type {
   Blueprint,
@@ -155,7 +154,7 @@ function steps(
     scriptPart(readScript(import.meta.url, "k3s-steps.sh", { CONFIG: file }), name);
   const tokenFile = "/etc/rancher/k3s/token";
   const placed = files.map((file) => (file.isForWorkers ? { ...file, path: tokenFile } : file));
-  const settings = [...groupBy(flags, ({ name }) => name)].map(
+  const settings = [...Map.groupBy(flags, ({ name }) => name)].map(
     ([name, each]) =>
       [name, each.length === 1 ? each[0]?.value : each.map(({ value }) => value)] as const,
   );

@@ -10,7 +10,6 @@ import { podReferences } from "../../../../core/kube/pod-references.ts";
 import { unlessRefused } from "../../../../operations/kube/residue/webhooks.ts";
 import { joinNames } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import type { Amount } from "../../core/inspection.ts";
 import { EXCLUDED_LABEL, jobStartTime, type VeleroJob } from "../../core/velero.ts";
 import { isClusterManaged, type Listed, thingName } from "./compare.ts";
@@ -51,7 +50,7 @@ export function missingReferences(
     })
     .filter((need) => !held.has(thingName(need)));
   return [
-    ...groupBy(needs, ({ kind, namespace, name }) => reportedName(kind, namespace, name)),
+    ...Map.groupBy(needs, ({ kind, namespace, name }) => reportedName(kind, namespace, name)),
   ].map(([what, all]) => {
     const owners = all.filter(({ isOwned }) => !isOwned);
     const users = joinNames((owners.length > 0 ? owners : all).map(({ by }) => by));
@@ -167,8 +166,8 @@ export function countObjects(
       !(one.kind === "Pod" && owned.has(`${namespace}/${one.name}`)),
   );
   const [saved, live] = [
-    groupBy(own, ({ kind }) => kind),
-    groupBy(original?.objects ?? [], ({ kind = "" }) => kind),
+    Map.groupBy(own, ({ kind }) => kind),
+    Map.groupBy(original?.objects ?? [], ({ kind = "" }) => kind),
   ];
   const amount = (name: string, count: number, liveCount: number | null): Amount => ({
     part: `Namespace ${namespace}`,

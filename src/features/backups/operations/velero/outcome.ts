@@ -2,7 +2,6 @@
 // verdict. Pure.
 
 import { counted, say, type Text } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { type BackupFinding, finding, type Question } from "../../core/inspection.ts";
 import { type RestoredItem, restoredItem } from "../../core/restored.ts";
 
@@ -67,7 +66,7 @@ export function outcomeFindings(
           ),
         ],
   );
-  return [...groupBy(all, ({ question, answer }) => `${question} ${answer}`).values()].flatMap(
+  return [...Map.groupBy(all, ({ question, answer }) => `${question} ${answer}`).values()].flatMap(
     (group) => {
       const next = group[MAX_FINDINGS];
       if (next === undefined) return group;

@@ -1,7 +1,6 @@
 // Turns the lists in allowed.ts into Velero's resource modifiers, which clean each object of a test
 // restore. Pure. The format is that of internal/resourcemodifiers in Velero 1.18: conditions see
 // the object as it was before the first rule.
-import { groupBy } from "../../../../util/group-by.ts";
 import { isObject, stableStringify } from "../../../../util/json.ts";
 import {
   type Cleaning,
@@ -47,7 +46,7 @@ const merge = (change: object): object => ({
 
 export function modifierRules({ objects, volumes, storage, idleImage }: RuleInput): object {
   const restored = objects.filter(({ resource }) => RESTORED.has(resource));
-  const changes = [...groupBy(restored, ({ metadata }) => metadata.namespace)].flatMap(
+  const changes = [...Map.groupBy(restored, ({ metadata }) => metadata.namespace)].flatMap(
     ([namespace, own]) => {
       const cleaning: Cleaning = {
         idleImage,
@@ -214,7 +213,7 @@ function parkVolumePatch(): object {
 
 /** Objects that need the same patch share a rule, since all rules must fit into one ConfigMap. */
 function groupRules(changes: readonly Change[]): readonly object[] {
-  const groups = groupBy(changes, ({ object, isNamed, patch }) =>
+  const groups = Map.groupBy(changes, ({ object, isNamed, patch }) =>
     JSON.stringify([object.resource, object.metadata.namespace, isNamed, patch]),
   );
   return [...groups.values()].flatMap((group) => {

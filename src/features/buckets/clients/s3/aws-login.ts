@@ -3,9 +3,9 @@
 import { say } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import { deadline, wallNow } from "../../../../util/clock.ts";
-import { unlessAborted } from "../../../../util/deferred.ts";
 import type { Env } from "../../../../util/files/user-folders.ts";
 import { trimVariables } from "../../../../util/pasted.ts";
+import { unlessAborted } from "../../../../util/unless-aborted.ts";
 import type { BucketAccess } from "./aws-settings.ts";
 import type { Credentials } from "./sign-v4.ts";
 

@@ -8,8 +8,8 @@ import type { SampleContext } from "../../../../probes/probers/prober.ts";
 import { commandPlace } from "../../../../system/command-surroundings.ts";
 import { runTool } from "../../../../system/exec.ts";
 import { say } from "../../../../text/say.ts";
-import { unlessAborted } from "../../../../util/deferred.ts";
 import { resourceStack } from "../../../../util/resource-stack.ts";
+import { unlessAborted } from "../../../../util/unless-aborted.ts";
 import { type CommandLedgerParams, commandLedgerParams } from "../kinds/ledgers.ts";
 import type { Store } from "./prober.ts";
 

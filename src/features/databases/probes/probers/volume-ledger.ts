@@ -19,7 +19,6 @@ import { readScript } from "../../../../system/read-script.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { deadline } from "../../../../util/clock.ts";
-import { deferred } from "../../../../util/deferred.ts";
 import {
   DATA_LEDGER_FILE,
   DATA_LEDGER_MOUNT,
@@ -61,7 +60,7 @@ export function volumeLedgerProber(context: SampleContext): Prober {
   return {
     sample: async () =>
       sampleWithin("a line in the volume", context, async () => {
-        const next = deferred<void>();
+        const next = Promise.withResolvers<void>();
         waiting.add(() => next.resolve());
         await next.promise;
         return SAMPLE.ok;
@@ -104,7 +103,7 @@ export async function startDataLedger(
     metadata: { ...canaryMeta(kube, VOLUME_LEDGER, runId), ownerReferences: [owner] },
     spec: set,
   } as KubeObject);
-  const first = deferred<void>();
+  const first = Promise.withResolvers<void>();
   using _lines = followDataLedger(kube, namespace, () => first.resolve());
   const late = new Promise<never>((_, reject) => {
     limit.signal.addEventListener("abort", () => reject(limit.signal.reason as Error), {

@@ -6,7 +6,7 @@ import { createError, errorSummary, FiredrillError } from "../../../../core/erro
 import { say, type Text } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import { deadline } from "../../../../util/clock.ts";
-import { unlessAborted } from "../../../../util/deferred.ts";
+import { unlessAborted } from "../../../../util/unless-aborted.ts";
 import type { StoreAccess, StoreLogin } from "../../core/store-writer.ts";
 import type { Identity, StoreSession, WriterEngine } from "./engine.ts";
 import { requireOwnPod } from "./own-pod.ts";

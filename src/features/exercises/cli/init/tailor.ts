@@ -22,7 +22,6 @@ import {
 } from "../../../../core/target/placement.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 
 export interface Tailored {
   readonly text: string;
@@ -141,7 +140,7 @@ export const tailorDrain: Tailor = async (text, { kube }, signal) => {
   });
   const [first] = stranded;
   if (first === undefined) return { versions: [{ text, set: {} }] };
-  const byNode = groupBy(evicted, ({ spec }) => spec?.nodeName);
+  const byNode = Map.groupBy(evicted, ({ spec }) => spec?.nodeName);
   const stuck = new Set(stranded.map(({ pod }) => pod.spec?.nodeName));
   const countOwnPods = (node: string): number =>
     byNode.get(node)?.filter(({ metadata }) => !isSystemNamespace(metadata.namespace)).length ?? 0;

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { Io } from "../../../../app/io.ts";
 import { ENGLISH } from "../../../../text/say.ts";
-import { deferred } from "../../../../util/deferred.ts";
 import type { Screen } from "../../app/display.ts";
 import type { DrillProgress } from "../../core/records/exercise.ts";
 import { stepPrompt } from "./exercise-display.ts";
@@ -18,7 +17,7 @@ test("the prompt quotes an invalid answer when it asks again", async () => {
 });
 
 test("a prompt opens only after the previous one has closed", async () => {
-  const closing = deferred<string>();
+  const closing = Promise.withResolvers<string>();
   let asked = 0;
   const prompt = promptWith(async () => (++asked === 1 ? await closing.promise : "stop"));
   const both = Promise.all([prompt(next, signal), prompt(next, signal)]);

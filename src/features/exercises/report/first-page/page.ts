@@ -16,7 +16,6 @@ import { describeOutcome } from "../../../../report/opening/opening.ts";
 import { joinWith, sentence } from "../../../../text/layout.ts";
 import { joinTexts, listNames } from "../../../../text/lists.ts";
 import { counted, messageText, say, type Text } from "../../../../text/say.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { shellWords } from "../../../../util/shell-words.ts";
 import type { FoldedExercise } from "../../core/records/exercise-record.ts";
 import { unsignedNotice } from "../audit.ts";
@@ -186,7 +185,7 @@ function testedBlocks(
 
 function countStatuses(statuses: readonly DrillStatus[]): Text {
   return listNames(
-    [...groupBy(statuses, (status) => status)].map(
+    [...Map.groupBy(statuses, (status) => status)].map(
       ([status, same]) => say`${same.length} ${STATUS_TEXT[status]}{@runs}`,
     ),
   );

@@ -4,7 +4,6 @@ import { EXIT } from "../../../../core/outcome.ts";
 import type { Environment } from "../../../../core/target/environment.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { DAY_MS } from "../../../../util/duration.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { nextDue } from "../../../audit/report/history/due.ts";
 import {
   groupBySubject,
@@ -143,7 +142,7 @@ export function clusterStatus(
     limits.backupWithinMs === null &&
     playbookFindings.some(({ kind, lastRun }) => kind === "overdue" && lastRun === last?.run);
   const findings = [
-    ...[...groupBy(attempts, (attempt) => otherTarget(name, attempt)).values()].flatMap((own) =>
+    ...[...Map.groupBy(attempts, (attempt) => otherTarget(name, attempt)).values()].flatMap((own) =>
       openFindings(name, own, expected?.roundMs ?? OPEN_FOR_MS, nowMs),
     ),
     ...playbookFindings,

@@ -1,7 +1,6 @@
 // A rule of `firedrill check`, which reads a cluster and reports its weak spots.
 import { say } from "../../../../text/say.ts";
 import { capNames } from "../../../../util/cap-names.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { defineRule } from "../../rule.ts";
 
 const MIN_NODES = 3;
@@ -24,7 +23,7 @@ export const controlPlaneZones = defineRule({
           unchecked: say`the control plane nodes have no "topology.kubernetes.io/zone" label: set it to each node's zone, rack or host`,
         },
       ];
-    return [...groupBy(all, ({ zone }) => zone ?? "")].flatMap(([zone, planes]) =>
+    return [...Map.groupBy(all, ({ zone }) => zone ?? "")].flatMap(([zone, planes]) =>
       // Report a zone whose loss would leave no majority.
       planes.length * 2 < all.length
         ? []

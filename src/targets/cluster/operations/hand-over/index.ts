@@ -19,7 +19,6 @@ import {
 import { needsNothing } from "../../../../operations/op-table.ts";
 import { say } from "../../../../text/say.ts";
 import { monoMs } from "../../../../util/clock.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { poll } from "../../../../util/poll.ts";
 import type { ClusterContext } from "../../context.ts";
 import { describeEphemeral } from "../../inspect/weak-spots.ts";
@@ -194,7 +193,7 @@ function damageResidue({ view, nodes, tagsIn, memberOn }: Leftovers): readonly R
     const marked = nodes.flatMap((node) =>
       tagsIn(node, folder).map((tag) => ({ tag, member: memberOn(node.node) })),
     );
-    return [...groupBy(marked, ({ tag }) => tag)].map(([tag, same]) => ({
+    return [...Map.groupBy(marked, ({ tag }) => tag)].map(([tag, same]) => ({
       tag,
       names: same.map(({ member }) => member).join(", "),
     }));

@@ -11,7 +11,6 @@ import { ruleComment } from "../../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { deadline } from "../../../../util/clock.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { ClusterContext, MachineLookup } from "../../context.ts";
 import { apiPort, type PeerEnd, peerEnd } from "../../places.ts";
@@ -121,7 +120,7 @@ export async function setLinks(
   memberEnd: (member: string) => PeerEnd,
   signal: AbortSignal,
 ): Promise<Json> {
-  const nodes = [...groupBy(links, ({ to }) => to)].map(([to, into]) => ({
+  const nodes = [...Map.groupBy(links, ({ to }) => to)].map(([to, into]) => ({
     end: memberEnd(to),
     into,
   }));

@@ -6,7 +6,6 @@ import type { KubeClient } from "../../../../core/kube/client.ts";
 import { isMirrorPod } from "../../../../core/kube/node-bound-pods.ts";
 import type { Node, Pod } from "../../../../core/kube/objects.ts";
 import { hasPodFinished } from "../../../../core/kube/pod-status.ts";
-import { groupBy } from "../../../../util/group-by.ts";
 import { isAddress, isNetwork, networkMatcher } from "../../../../util/net/ip.ts";
 
 type AddressedNode = Node & {
@@ -42,7 +41,7 @@ export async function listNodePods(
       kube.list<AddressedNode>("nodes", query, signal),
       kube.list<AddressedPod>("pods", query, signal),
     ]);
-    const byNode = groupBy(pods.items, ({ spec }) => spec?.nodeName ?? "");
+    const byNode = Map.groupBy(pods.items, ({ spec }) => spec?.nodeName ?? "");
     return nodes.items.map(({ metadata, spec, status }) => ({
       node: metadata.name,
       nodeAddresses: (status?.addresses ?? []).map(({ address }) => address).filter(isAddress),

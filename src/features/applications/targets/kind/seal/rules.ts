@@ -2,7 +2,6 @@
 
 import { isIPv4 } from "node:net";
 import type { AllowedHost } from "../../../../../core/application/allowed-host.ts";
-import { groupBy } from "../../../../../util/group-by.ts";
 
 export interface ResolvedHost extends AllowedHost {
   readonly addresses: readonly string[];
@@ -53,7 +52,7 @@ export function writeCorefile(
   redirects: ReadonlyMap<string, string>,
 ): string {
   const named = hosts.filter(({ host }) => !isIPv4(host) && !redirects.has(host));
-  const listed = [...groupBy(named, ({ host }) => host)].map(([host, [first]]) => [
+  const listed = [...Map.groupBy(named, ({ host }) => host)].map(([host, [first]]) => [
     `${host}:53 {`,
     "  hosts /dev/null {",
     ...(first?.addresses ?? []).map((address) => `    ${address} ${host}`),

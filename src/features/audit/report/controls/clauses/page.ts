@@ -17,7 +17,6 @@ import { OUTCOME_TEXT } from "../../../../../report/terms.ts";
 import { storedEnglish } from "../../../../../text/layout.ts";
 import { abbreviateList, joinTexts, listNames } from "../../../../../text/lists.ts";
 import { counted, ENGLISH, type Language, say, type Text } from "../../../../../text/say.ts";
-import { groupBy } from "../../../../../util/group-by.ts";
 import type { Period } from "../../../../../util/period.ts";
 import { isWithin, quartersBetween } from "../../../../../util/period.ts";
 import { findingsSection } from "../../history/coverage.ts";
@@ -183,7 +182,7 @@ function tally(sources: readonly Source[], attempts: readonly Source[]): Cell {
 /** Links every attempt that didn't pass, so that a later pass hides none. */
 function setbackLinks(all: readonly Pick<Source, "dir" | "startedAt" | "outcome">[]): Markup {
   const setbacks = all.filter(({ outcome }) => outcome !== "passed").sort(oldestFirst);
-  const notes = [...groupBy(setbacks, ({ outcome }) => outcome ?? "unfinished")].map(
+  const notes = [...Map.groupBy(setbacks, ({ outcome }) => outcome ?? "unfinished")].map(
     ([outcome, own]) => {
       const word = outcome === "unfinished" ? say`unfinished` : OUTCOME_TEXT[outcome];
       const days = own.map((each) => markup` ${dayLink(each)}`);

@@ -3,7 +3,6 @@
 import { targetArgument } from "../../../../../core/records/subject.ts";
 import { storedEnglish } from "../../../../../text/layout.ts";
 import { say, type Text } from "../../../../../text/say.ts";
-import { groupBy } from "../../../../../util/group-by.ts";
 import { attemptCluster } from "../../history/attempts.ts";
 import type { IndexExercise } from "../../history/exercises.ts";
 import { buildHistories, type PlaybookHistory } from "../../history/history.ts";
@@ -24,8 +23,8 @@ export interface ClausePlaybookStatus {
  */
 export function clausePlaybookStatuses(input: IndexInput): readonly ClausePlaybookStatus[] {
   const { exercises = [], planned = [], retirements = [], asOf } = input;
-  const runs = groupBy(input.runs, ({ record }) => targetArgument(record.target));
-  const ledgerOnly = groupBy(input.attempts, attemptCluster);
+  const runs = Map.groupBy(input.runs, ({ record }) => targetArgument(record.target));
+  const ledgerOnly = Map.groupBy(input.attempts, attemptCluster);
   const tried = [...new Set([...runs.keys(), ...ledgerOnly.keys()])].flatMap((cluster) => {
     const [own, attempts] = [runs.get(cluster) ?? [], ledgerOnly.get(cluster) ?? []];
     // Refused runs count here: they saw the cluster too.
