@@ -4,6 +4,7 @@
 import type { Message } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { DeploySpec } from "./application/deploy.ts";
+import type { ByWorkload, WorkloadSettings } from "./application/workload-settings.ts";
 import type { Assertion } from "./assertion.ts";
 import type { Drill } from "./drill.ts";
 import type { FaultGoal } from "./fault-goal.ts";
@@ -190,6 +191,8 @@ export interface Playbook {
   /** Only in v2. */
   readonly supplied?: Supplied;
   readonly accept?: readonly Acceptance[];
+  /** From its suite, if it judges workloads. */
+  readonly workloads?: ByWorkload<WorkloadSettings>;
   readonly file: string;
   readonly sha256: string;
   readonly name: string;

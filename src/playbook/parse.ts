@@ -38,6 +38,8 @@ export interface ParseOptions {
   readonly set: Readonly<Record<string, string>>;
   /** Values from a suite; `set` overrides them. */
   readonly preset?: Preset | undefined;
+  /** Values of whole suites, for the parameters that it declares. A later one overrides, as does `preset`. */
+  readonly shared?: readonly Preset[] | undefined;
   /** `set` applies to several playbooks, so this one need not declare all of its names. */
   readonly isShared?: boolean;
 }
@@ -120,9 +122,13 @@ export function parsePlaybook(
   const set = overridesFor(tree, options.set);
   const reportSet = (finding: Finding): void => {
     const { code, message, hint } = finding;
-    const { preset, isShared } = options;
-    if (preset !== undefined && !Object.hasOwn(set, String(finding.path[0])))
-      return void problems.push(preset.place(finding));
+    const { preset, shared = [], isShared } = options;
+    const name = String(finding.path[0]);
+    const source = [...shared, preset].findLast((each) => Object.hasOwn(each?.set ?? {}, name));
+    if (source !== undefined && !Object.hasOwn(set, name)) {
+      if (source === preset || code !== "unknown-parameter") problems.push(source.place(finding));
+      return;
+    }
     if (isShared === true && code === "unknown-parameter") return;
     problems.push({
       file: SET_FILE,
@@ -209,7 +215,7 @@ function readDocument(
   }
   const parameters = readParameters(
     ownField(ownField(bare, "spec"), "parameters"),
-    { ...options.preset?.set, ...options.set },
+    Object.assign({}, ...[...(options.shared ?? []), options.preset, options].map((each) => each?.set)),
     judge,
     reportSet,
   );

@@ -25,6 +25,8 @@ export interface PlaybookText {
   readonly preset?: Preset;
   /** The outermost suite with a target that led to it. It runs on that target. */
   readonly suite?: Suite;
+  /** The suites with a `set` or `workloads` of their own that led to it, the outermost last. */
+  readonly settings?: readonly Suite[];
 }
 
 export interface ReadPlaces {
@@ -61,7 +63,10 @@ interface Entry {
   readonly preset?: Preset | undefined;
   /** The outermost of them that has a target. */
   readonly host?: Suite | undefined;
+  readonly settings?: readonly Suite[] | undefined;
 }
+
+type Origin = Omit<Entry, "namedBy">;
 
 type FileKind = "read" | "other-yaml" | "open-suite";
 
@@ -92,13 +97,13 @@ export async function readPlaybooks(
   const readFile = async (
     one: PlaybookFile,
     isListing: boolean,
-    { preset, namedBy, host }: Entry,
+    { preset, namedBy, host, settings }: Entry,
   ): Promise<FileKind> => {
     const { file } = one;
     // Reading the file reports why its path can't be resolved.
     const real = (await orUnknown(realpath(one.path))) ?? one.path;
     if (open.has(real)) return isListing || namedBy.includes(real) ? "open-suite" : "read";
-    const key = identifyDrill(file, preset, host);
+    const key = identifyDrill(file, { preset, host, settings });
     if (!isListing) named.add(file);
     if (seen.has(key)) return "read";
     const read =
@@ -114,7 +119,7 @@ export async function readPlaybooks(
     sources.set(file, read.text);
     for (const line of describeCutTexts(read.text, file)) notes.add(line);
     if (suite === null)
-      files.set(key, { ...read, ...(preset && { preset }), ...(host && { suite: host }) });
+      files.set(key, { ...read, ...describeOrigin({ preset, host, settings }) });
     else if ("problems" in suite) problems.push(...suite.problems);
     else if (preset !== undefined) {
       const message = `"${file}" is a suite, which has no parameters`;
@@ -129,6 +134,7 @@ export async function readPlaybooks(
         {
           namedBy: [...(isListing ? [] : namedBy), real],
           host,
+          settings,
         },
       );
       open.delete(real);
@@ -137,7 +143,7 @@ export async function readPlaybooks(
   };
   const readVariant = async (
     { name, files: variants }: NonNullable<Found["variants"]>,
-    { namedBy, preset, host }: Entry,
+    { preset, ...entry }: Entry,
   ): Promise<Problem | null> => {
     const known = [...variants.keys()];
     const { [VARIANT]: fromSuite, ...set } = preset?.set ?? {};
@@ -152,8 +158,7 @@ export async function readPlaybooks(
         `choose one of: ${known.join(", ")}`,
       );
     await readFile(file, false, {
-      namedBy,
-      host,
+      ...entry,
       preset: preset && Object.keys(set).length > 0 ? { ...preset, set } : undefined,
     });
     return null;
@@ -184,13 +189,16 @@ export async function readPlaybooks(
     if (skipped.length > 0) notes.add(`skipped, not a playbook: ${skipped.join(", ")}`);
     return null;
   };
-  const readEntries = async (suite: Suite, base: Base, { namedBy, host }: Entry): Promise<void> => {
+  const readEntries = async (suite: Suite, base: Base, entry: Entry): Promise<void> => {
+    const { namedBy, host, settings } = entry;
+    const hasSettings = Object.keys({ ...suite.set, ...suite.workloads }).length > 0;
     suites.push(suite);
     for (const [index, { name, set }] of suite.playbooks.entries()) {
       const preset: Preset = { set, place: (finding) => suite.problemWithValue(index, finding) };
       const problem = await readNamed(name, base, {
         namedBy,
         host: host ?? (suite.target === null ? undefined : suite),
+        settings: hasSettings ? [suite, ...(settings ?? [])] : settings,
         preset: Object.keys(set).length === 0 ? undefined : preset,
       });
       if (problem !== null) problems.push(suite.problemWith(index, problem));
@@ -232,8 +240,13 @@ export async function readPlaybooks(
 }
 
 /** The same playbook with different values, or on another target, is a separate drill. */
-function identifyDrill(file: string, preset: Entry["preset"], host: Entry["host"]): string {
-  return stableStringify([file, preset?.set ?? null, host?.file ?? null]);
+function identifyDrill(file: string, { preset, host, settings = [] }: Origin): string {
+  const suites = settings.map((suite) => suite.file);
+  return stableStringify([file, preset?.set ?? null, host?.file ?? null, suites]);
+}
+
+function describeOrigin({ preset, host, settings }: Origin): Partial<PlaybookText> {
+  return { ...(preset && { preset }), ...(host && { suite: host }), ...(settings && { settings }) };
 }
 
 async function readOne(

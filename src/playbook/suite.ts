@@ -1,6 +1,7 @@
 // A suite: playbooks to run one after the other on one cluster, by their paths.
 
 import { z } from "zod";
+import type { ByWorkload, WorkloadSettings } from "../core/application/workload-settings.ts";
 import { briefShape, type ExerciseBrief } from "../core/exercise-brief.ts";
 import type { Problem, TargetSpec } from "../core/playbook.ts";
 import { plainValue } from "./expression.ts";
@@ -12,14 +13,14 @@ import { id, text } from "./schema/fields.ts";
 import { API_V1, API_VERSION } from "./schema/schema.ts";
 import { target } from "./schema/target.ts";
 import { toTargetSpec } from "./schema/target-spec.ts";
+import { toWorkloadSettings, workloadsField } from "./schema/workloads.ts";
 import { readTree } from "./tree.ts";
+
+const values = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).default({});
 
 const entryShape = z.strictObject({
   playbook: text().meta({ description: "A path, or the name of a playbook." }),
-  set: z
-    .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
-    .default({})
-    .meta({ description: "Values for its parameters. --set overrides them." }),
+  set: values.meta({ description: "Values for its parameters. --set overrides them." }),
 });
 
 export const suiteShape = z.strictObject({
@@ -43,6 +44,14 @@ export const suiteShape = z.strictObject({
         description:
           "The target to create, and what to deploy to it. It replaces the playbooks' own. Paths start at the suite's folder.",
       }),
+      set: values.meta({
+        description:
+          "Values for every playbook that has these parameters, also for an upgrade. A playbook's own set and --set override them.",
+      }),
+      workloads: workloadsField.default({}).meta({
+        description:
+          "Settings for single workloads, by NAME or NAMESPACE/NAME. They apply to every playbook that judges workloads, also to an upgrade.",
+      }),
       playbooks: z
         .array(z.union([text(), entryShape]))
         .min(1)
@@ -60,6 +69,8 @@ export interface Suite {
   readonly file: string;
   readonly brief: ExerciseBrief | null;
   readonly target: TargetSpec | null;
+  readonly set: Readonly<Record<string, string>>;
+  readonly workloads: ByWorkload<WorkloadSettings>;
   readonly place: (finding: Finding) => Problem;
   /** As written in the file, relative to its folder. */
   readonly playbooks: readonly {
@@ -100,16 +111,15 @@ export function readSuite(
     file,
     brief: shape.spec.exercise ?? null,
     target: shape.spec.target === undefined ? null : toTargetSpec(shape.spec.target),
+    set: toTexts(shape.spec.set),
+    workloads: Object.fromEntries(
+      Object.entries(shape.spec.workloads).map(([name, each]) => [name, toWorkloadSettings(each)]),
+    ),
     place,
     playbooks: shape.spec.playbooks.map((entry) =>
       typeof entry === "string"
         ? { name: entry, set: {} }
-        : {
-            name: entry.playbook,
-            set: Object.fromEntries(
-              Object.entries(entry.set).map(([name, value]) => [name, String(value)]),
-            ),
-          },
+        : { name: entry.playbook, set: toTexts(entry.set) },
     ),
     problemWithValue: (index, finding) =>
       place({ ...finding, path: ["spec", "playbooks", index, "set", ...finding.path] }),
@@ -121,4 +131,8 @@ export function readSuite(
         path: ["spec", "playbooks", index],
       }),
   };
+}
+
+function toTexts(set: z.output<typeof values>): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(set).map(([name, value]) => [name, String(value)]));
 }

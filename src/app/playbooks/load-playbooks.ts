@@ -74,9 +74,10 @@ export async function parseAll(
   registry: Registry,
   set: Values,
 ): Promise<readonly Checked[]> {
-  const [{ parsePlaybook, SET_FILE }, { withFiles, withDeployPaths }] = await Promise.all([
+  const [{ parsePlaybook, SET_FILE }, { withFiles, withDeployPaths }, fromSuites] = await Promise.all([
     import("../../playbook/parse.ts"),
     import("./playbook-files.ts"),
+    import("../../playbook/suite-settings.ts"),
   ]);
   const checked: Checked[] = [];
   const unused = Object.fromEntries(
@@ -93,7 +94,7 @@ export async function parseAll(
     );
     if (problems.length > 0) checked.push({ file: suite.file, problems });
   }
-  for (const { file, text, sha256, preset, suite } of files) {
+  for (const { file, text, sha256, preset, suite, settings } of files) {
     const added = {
       sha256,
       ...(suite && { suite: suite.file, target: suiteTargets.get(suite) ?? null }),
@@ -104,6 +105,7 @@ export async function parseAll(
         parsePlaybook(text, file, registry, {
           set: { ...ownSet, ...values },
           preset,
+          shared: fromSuites.listSharedValues(settings),
           isShared: files.length > 1,
         }),
         io.cwd,
@@ -111,18 +113,23 @@ export async function parseAll(
       );
     const withValues: LoadedPlaybook["withValues"] = async (values) => {
       const again = await parse(values);
-      return "problems" in again ? null : { ...again.playbook, ...added };
+      return "problems" in again ? null : { ...fromSuites.withWorkloads(again.playbook, settings), ...added };
     };
     const parsed = await parse();
     checked.push(
       "problems" in parsed
         ? { file, ...parsed }
-        : { file, playbook: { ...parsed.playbook, ...added, withValues } },
+        : { file, playbook: { ...fromSuites.withWorkloads(parsed.playbook, settings), ...added, withValues } },
     );
   }
   const playbooks = checked.flatMap((each) => ("playbook" in each ? [each.playbook] : []));
   noteSameNames(io, playbooks);
   if (playbooks.length === 0 || playbooks.length < files.length) return checked;
+  for (const suite of new Set(files.flatMap(({ settings = [] }) => settings))) {
+    const own = playbooks.filter((_, index) => files[index]?.settings?.includes(suite));
+    const problems = fromSuites.findUnusedSettings(suite, own);
+    if (problems.length > 0) checked.push({ file: suite.file, problems });
+  }
   const known = new Set(playbooks.flatMap(({ parameters }) => Object.keys(parameters)));
   const qualified = new Map<string, string>(
     playbooks.flatMap((playbook) =>

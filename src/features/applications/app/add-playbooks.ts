@@ -9,6 +9,7 @@ import { createError } from "../../../core/errors.ts";
 import type { Playbook } from "../../../core/playbook.ts";
 import { parsePlaybook } from "../../../playbook/parse.ts";
 import type { PlaybookText, PlaybookTexts } from "../../../playbook/read.ts";
+import { listSharedValues } from "../../../playbook/suite-settings.ts";
 import { say } from "../../../text/say.ts";
 import { isRollback, isUpgrade, missingOldRelease, namesOldRelease } from "./release-playbooks.ts";
 
@@ -103,8 +104,9 @@ async function parseValid(
   { set }: AddRequest,
 ): Promise<readonly Playbook[]> {
   const registry = await loadRegistry();
-  return files.flatMap(({ text, file, preset, suite }) => {
-    const parsed = parsePlaybook(text, file, registry, { set, preset, isShared: true });
+  return files.flatMap(({ text, file, preset, suite, settings }) => {
+    const shared = listSharedValues(settings);
+    const parsed = parsePlaybook(text, file, registry, { set, preset, shared, isShared: true });
     return "problems" in parsed
       ? []
       : [{ ...parsed.playbook, ...(suite && { target: suite.target }) }];
@@ -115,10 +117,11 @@ function consumeKey(read: PlaybookTexts, key: string): PlaybookTexts {
   return { ...read, variantKeys: [...read.variantKeys, key] };
 }
 
-/** Adds playbooks, which share the target of a suite that has one. */
+/** Adds playbooks, which share the target and the settings of a suite that has them. */
 function insert(read: PlaybookTexts, added: PlaybookTexts, at: number): PlaybookTexts {
   const suite = read.files.find((each) => each.suite !== undefined)?.suite;
-  const files = added.files.map((each) => ({ ...each, ...(suite && { suite }) }));
+  const settings = [...new Set(read.files.flatMap((each) => each.settings ?? []))];
+  const files = added.files.map((each) => ({ ...each, ...(suite && { suite }), settings }));
   return {
     ...read,
     files: read.files.toSpliced(at, 0, ...files),

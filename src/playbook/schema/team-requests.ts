@@ -1,0 +1,3 @@
+// The fields `login` and `requests` of a workload in a suite.
+
+export const teamRequestFields = {};

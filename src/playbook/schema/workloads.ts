@@ -1,0 +1,78 @@
+// A suite's `spec.workloads`: the limits, known failures and requests of single workloads.
+
+import { z } from "zod";
+import type { WorkloadSettings } from "../../core/application/workload-settings.ts";
+import { duration } from "../../core/fields.ts";
+import { span, text } from "./fields.ts";
+import { teamRequestFields } from "./team-requests.ts";
+
+const workloadName = z
+  .string()
+  .regex(/^(?!all$)(?:[a-z0-9][a-z0-9-]*\/)?[a-z0-9][a-z0-9.-]*$/, {
+    error: "name one workload, as NAME or NAMESPACE/NAME",
+  });
+
+const knownFailure = z
+  .strictObject({
+    downFor: span()
+      .optional()
+      .meta({ description: "The longest interruption to accept.", examples: ["20s"] }),
+    failedRequests: z
+      .int()
+      .min(1)
+      .optional()
+      .meta({ description: "The most failed requests to accept, to one Service or route." }),
+    drills: z.array(text()).min(1).optional().meta({
+      description: "The drills in which to accept it, such as pod-crash. Defaults to all.",
+    }),
+    reason: text()
+      .regex(/^(?!WHY$)\s*\S/, { error: "give your own reason for accepting it" })
+      .meta({ description: "Why the team can live with it, or where the fix is tracked." }),
+  })
+  .refine(({ downFor, failedRequests }) => (downFor === undefined) !== (failedRequests === undefined), {
+    error: "a known failure needs one bound: either downFor or failedRequests",
+  });
+
+const workload = z
+  .strictObject({
+    downFor: span().optional().meta({
+      description: "How long it may be down. It replaces each drill's limit on its requests.",
+      examples: ["60s"],
+    }),
+    failedRequests: z.int().min(0).optional().meta({
+      description: "How many requests to one of its Services may fail. Use it instead of downFor.",
+    }),
+    rpo: duration().optional().meta({
+      description: "For a store: the time span of writes that it may lose.",
+      examples: ["0s"],
+    }),
+    dependsOn: z.array(workloadName).min(1).optional().meta({
+      description:
+        "The workloads that it needs. Its requests may fail while one of them is down within its own downFor.",
+    }),
+    accept: z.array(knownFailure).min(1).optional().meta({
+      description:
+        "Known failures. They stay in the result as missed, but only a worse one fails the run.",
+    }),
+    ...teamRequestFields,
+  })
+  .refine(({ downFor, failedRequests }) => downFor === undefined || failedRequests === undefined, {
+    path: ["failedRequests"],
+    error: "set either downFor or failedRequests, not both",
+  });
+
+export const workloadsField = z.record(workloadName, workload);
+
+export function toWorkloadSettings(written: z.output<typeof workload>): WorkloadSettings {
+  const { downFor, failedRequests, rpo, dependsOn, accept, ...requests } = written;
+  return {
+    limits: {
+      downForMs: downFor,
+      failedRequests,
+      rpoMs: rpo,
+      dependsOn,
+      accept: accept?.map(({ downFor: downForMs, ...rest }) => ({ ...rest, downForMs })),
+    },
+    ...requests,
+  };
+}
