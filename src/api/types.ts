@@ -181,6 +181,8 @@ export interface WorkloadResult {
   readonly isPartial?: true;
   /** It is inconclusive, but that has no part in the outcome. */
   readonly isAdvisory?: true;
+  /** The suite's reason for living with this miss, which then has no part in the outcome. */
+  readonly accepted?: string;
   readonly measured: string;
   /** A store's test writes, with figures if they were `counted`. */
   readonly writes?: {

@@ -41,6 +41,15 @@ export interface ObjectiveSpec {
   readonly source: string | null;
   /** Left out of the verdict when its probes were skipped. */
   readonly optional?: true;
+  /** This and the following come from a suite's `spec.workloads`, when the run is judged. */
+  readonly workload?: string;
+  /** Times, in ms since the run's start, in which requests may fail because something else is down. */
+  readonly except?: readonly { readonly fromMs: number; readonly toMs: number }[];
+  /** Known failures. A miss within one's bound doesn't fail the run. */
+  readonly accept?: readonly {
+    readonly bound: ObjectiveSpec["promise"] | "until-undo";
+    readonly reason: string;
+  }[];
 }
 
 export type ServiceRto = ObjectiveSpec & {

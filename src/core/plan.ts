@@ -159,6 +159,8 @@ export interface Plan {
   /** Why defaults were left out. Not part of the digest, so that the reasons can be reworded. */
   readonly unwatched?: readonly string[];
   readonly accept?: readonly Acceptance[];
+  /** The digest of its suite's `spec.workloads`, whose requests may hold text that is not to be shown. */
+  readonly workloadsDigest?: string;
   /**
    * `node: one` prefers nodes with watched pods. Absent in older plans. Not part of the digest,
    * which covers the picks.

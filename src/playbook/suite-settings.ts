@@ -49,5 +49,26 @@ export function findUnusedSettings(suite: Suite, playbooks: readonly Playbook[])
         at: "key",
       }),
     );
-  return problems;
+  return [...problems, ...findUnknownDrills(suite, playbooks)];
+}
+
+/** A command adds these on request, so a suite may name them without listing them. */
+const ADDED_DRILLS = ["upgrade", "rollback", "store-crash"];
+
+function findUnknownDrills(suite: Suite, playbooks: readonly Playbook[]): readonly Problem[] {
+  const known = new Set([...playbooks.map(({ name }) => name), ...ADDED_DRILLS]);
+  return Object.entries(suite.workloads).flatMap(([workload, { limits }]) =>
+    (limits.accept ?? []).flatMap(({ drills = [] }, entry) =>
+      [...drills.entries()]
+        .filter(([, name]) => !known.has(name))
+        .map(([index, name]) =>
+          suite.place({
+            code: "bad-value",
+            message: `the suite has no drill "${name}"`,
+            hint: `choose from: ${[...known].join(", ")}`,
+            path: ["spec", "workloads", workload, "accept", entry, "drills", index],
+          }),
+        ),
+    ),
+  );
 }

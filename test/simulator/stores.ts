@@ -1,4 +1,5 @@
 // Runs the playbooks of one command against a Redis whose rows a test can lose.
+import type { Playbook } from "../../src/core/playbook.ts";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -30,6 +31,7 @@ export type Reading = "intact" | readonly [from: number, to: number] | "unreadab
 export interface StoreScenario {
   readonly set?: Readonly<Record<string, string>>;
   readonly traits?: Partial<Traits>;
+  readonly workloads?: Playbook["workloads"];
   /** One for each check. Later ones are intact. */
   readonly readings?: readonly Reading[];
   readonly startError?: Error;
@@ -65,7 +67,10 @@ export function removeStore(kube: FakeKube, name: string): void {
 export async function runWithStore(names: readonly string[], scenario: StoreScenario = {}) {
   const { type = "kind", deployed = ["demo/queue"] } = scenario;
   const playbooks = await Promise.all(
-    names.map((name) => loadShipped(`application/${name}`, scenario.set)),
+    names.map(async (name) => ({
+      ...(await loadShipped(`application/${name}`, scenario.set)),
+      ...(scenario.workloads && { workloads: scenario.workloads }),
+    })),
   );
   const [playbook] = playbooks;
   if (playbook === undefined) throw new Error("name a playbook");

@@ -46,6 +46,8 @@ export interface Finding<Words = string> {
   readonly objective?: string;
   /** It passed on less than full evidence, which its figure names. */
   readonly isPartial?: true;
+  /** It missed its limit, but is a failure that the team has accepted. Its verdict is null. */
+  readonly isAccepted?: true;
   /** A caveat that is on the first screen, whatever the outcome. */
   readonly isAlwaysShown?: true;
   /** The deepest cause that the run saw behind it. From 0.7 on. */

@@ -224,6 +224,8 @@ export interface LeaderLine {
 export interface ObjectiveResult<Words = string> {
   readonly spec: ObjectiveSpec;
   readonly verdict: Verdict;
+  /** The team's reason for living with this miss, which then has no part in the outcome. */
+  readonly accepted?: string;
   /** e.g. "RTO ≤ 5 s". */
   readonly promise: Words;
   /** e.g. "1.24 s ± 20 ms"; "14 writes". */

@@ -67,6 +67,8 @@ function checkObjectives({ collected, objectives, finished }: Checked): readonly
     });
   return [
     ...reasons.map(doubtWithAdvice),
-    ...objectives.map(({ verdict, because }) => ({ verdict, text: because })),
+    ...objectives
+      .filter(({ accepted }) => accepted === undefined)
+      .map(({ verdict, because }) => ({ verdict, text: because })),
   ];
 }

@@ -13,6 +13,7 @@ export interface Draft
     | "verdict"
     | "objective"
     | "isPartial"
+    | "isAccepted"
     | "isAlwaysShown"
     | "causedBy"
   > {

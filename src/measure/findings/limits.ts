@@ -46,7 +46,7 @@ export function limitDrafts(
       what: result.fact ?? because,
       figure: isMissedByDamage(result) ? say`${figure}, data damaged` : figure,
       limit: limitText(spec.promise),
-      verdict,
+      verdict: result.accepted === undefined ? verdict : null,
       ...(sufferer !== undefined && { sufferer }),
       steps: boundWindows(spec, evidence).map(({ stepId }) => stepId),
       weight: weigh(result),

@@ -87,6 +87,7 @@ export function listRunFindings(run: JudgedRun): RunFindings {
       verdict,
       ...(draft.objective !== undefined && { objective: draft.objective }),
       ...(draft.isPartial && { isPartial: true }),
+      ...(draft.isAccepted && { isAccepted: true }),
       ...(draft.isAlwaysShown && { isAlwaysShown: true }),
       ...(draft.causedBy && { causedBy: draft.causedBy }),
       cause,

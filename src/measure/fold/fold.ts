@@ -22,6 +22,7 @@ import { listHarms } from "../harms/list.ts";
 import { heartbeatCaveats, listLostHeartbeats, listLostLeaders } from "../harms/node-leases.ts";
 import { settleHarm } from "../harms/settle.ts";
 import { listImpacts } from "../impact/interruptions.ts";
+import { markIfKnown, withoutExcepted } from "../judges/allowances.ts";
 import { JUDGES } from "../judges/index.ts";
 import { mergeFields } from "../judges/merge-fields.ts";
 import type { ObjectiveJudge, Opinion } from "../judges/run-judge.ts";
@@ -77,8 +78,7 @@ export interface Judgement {
  * reported and never count as success. Throws JOURNAL_DAMAGED only if the first line is missing.
  */
 export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunRecord<Text> {
-  const collected = collect(events);
-  const measured = measureRun(collected);
+  const { collected, measured } = readRun(events);
   const objectives = judgeAll(collected, measured);
   const finished = collected.finished !== null;
   const findings = gatherFindings(collected, measured, objectives);
@@ -174,6 +174,17 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
   };
 }
 
+function readRun(events: Iterable<RunEvent>): { collected: Collected; measured: MeasuredRun } {
+  const written = collect(events);
+  const measured = measureRun(written);
+  const collected = JUDGES.reduce(
+    (last, { refineObjectives }) =>
+      refineObjectives ? { ...last, objectives: refineObjectives(last, measured.evidence) } : last,
+    written,
+  );
+  return { collected, measured };
+}
+
 function withLateSamples(collected: Collected, measured: MeasuredRun): MeasuredRun {
   const series = collected.seriesWithLate;
   return series === undefined ? measured : measureRun({ ...collected, series });
@@ -208,8 +219,7 @@ export function judgeFindings(events: Iterable<RunEvent>): readonly Finding<Text
 }
 
 function conclude(events: Iterable<RunEvent>): Omit<JudgedRun, "steps" | "impacts"> {
-  const collected = collect(events);
-  const measured = measureRun(collected);
+  const { collected, measured } = readRun(events);
   const objectives = judgeAll(collected, measured);
   const found = gatherFindings(collected, measured, objectives);
   const ending = decide(collected, objectives, { finished: true, problem: null, ...found });
@@ -221,8 +231,21 @@ function judgeAll(collected: Collected, measured: MeasuredRun): readonly Objecti
   return collected.objectives.flatMap((spec) => judgeSpec(spec) ?? []);
 }
 
-/** Judges an objective by the worst of its faults. */
+/** Judges an objective with all that the team allows. */
 function createJudge(
+  collected: Collected,
+  evidence: Evidence,
+): (spec: ObjectiveSpec) => ReturnType<ObjectiveJudge> {
+  return (spec) => {
+    const counted = withoutExcepted(spec, evidence, collected.stalls);
+    const judgeSpec = createStrictJudge(collected, counted);
+    const result = judgeSpec(spec);
+    return result && markIfKnown(result, counted, judgeSpec);
+  };
+}
+
+/** Judges an objective by the worst of its faults. */
+function createStrictJudge(
   collected: Collected,
   evidence: Evidence,
 ): (spec: ObjectiveSpec) => ReturnType<ObjectiveJudge> {

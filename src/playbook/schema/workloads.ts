@@ -22,6 +22,10 @@ const knownFailure = z
       .min(1)
       .optional()
       .meta({ description: "The most failed requests to accept, to one Service or route." }),
+    downUntilUndo: z.literal(true).optional().meta({
+      description:
+        "Accept that it stays down while its node is lost or drained. It must recover once the node is back.",
+    }),
     drills: z.array(text()).min(1).optional().meta({
       description: "The drills in which to accept it, such as pod-crash. Defaults to all.",
     }),
@@ -29,9 +33,11 @@ const knownFailure = z
       .regex(/^(?!WHY$)\s*\S/, { error: "give your own reason for accepting it" })
       .meta({ description: "Why the team can live with it, or where the fix is tracked." }),
   })
-  .refine(({ downFor, failedRequests }) => (downFor === undefined) !== (failedRequests === undefined), {
-    error: "a known failure needs one bound: either downFor or failedRequests",
-  });
+  .refine(
+    ({ downFor, failedRequests, downUntilUndo }) =>
+      [downFor, failedRequests, downUntilUndo].filter((each) => each !== undefined).length === 1,
+    { error: "a known failure needs exactly one of downFor, failedRequests and downUntilUndo" },
+  );
 
 const workload = z
   .strictObject({
@@ -48,7 +54,7 @@ const workload = z
     }),
     dependsOn: z.array(workloadName).min(1).optional().meta({
       description:
-        "The workloads that it needs. Its requests may fail while one of them is down within its own downFor.",
+        "The workloads that it needs. Its requests may fail while one of them is down within its own downFor or known failure.",
     }),
     accept: z.array(knownFailure).min(1).optional().meta({
       description:
@@ -61,7 +67,16 @@ const workload = z
     error: "set either downFor or failedRequests, not both",
   });
 
-export const workloadsField = z.record(workloadName, workload);
+export const workloadsField = z.record(workloadName, workload).superRefine((all, context) => {
+  for (const [name, { dependsOn = [] }] of Object.entries(all))
+    for (const [index, needed] of dependsOn.entries())
+      if (needed === name || !Object.hasOwn(all, needed))
+        context.addIssue({
+          code: "custom",
+          path: [name, "dependsOn", index],
+          message: `"${needed}" must be another entry of workloads, which says how long it may be down`,
+        });
+});
 
 export function toWorkloadSettings(written: z.output<typeof workload>): WorkloadSettings {
   const { downFor, failedRequests, rpo, dependsOn, accept, ...requests } = written;
@@ -71,7 +86,11 @@ export function toWorkloadSettings(written: z.output<typeof workload>): Workload
       failedRequests,
       rpoMs: rpo,
       dependsOn,
-      accept: accept?.map(({ downFor: downForMs, ...rest }) => ({ ...rest, downForMs })),
+      accept: accept?.map(({ downFor: downForMs, drills, ...rest }) => ({
+        ...rest,
+        downForMs,
+        drills: drills?.map((name) => name.slice(name.lastIndexOf("/") + 1)),
+      })),
     },
     ...requests,
   };

@@ -110,7 +110,7 @@ export function openRuns(
     record === null && why !== undefined && hasOutcome(status) ? [{ name, what: why }] : [],
   );
   const problem = lead ?? unrecorded[0];
-  const complete = isPassed ? say`Every drill ran, and stayed within its limits.` : tally;
+  const complete = isPassed ? describePass(runs) : tally;
   const calm = absent.length > 0 ? say`Incomplete: ${joinNames(absent)} did not run.` : complete;
   const tabled = pickWorstRuns(runs).filter((run) => !isSummarized(run));
   const rows = tabulate(tabled);
@@ -153,6 +153,12 @@ export function openRuns(
         ? { text: say`Schedule the drills that did not run: ${joinNames(absent)}.`, commands: [] }
         : chooseNext(findings, ending.outcome, notChecked),
   };
+}
+
+function describePass(runs: readonly TabledRun[]): Text {
+  return runs.some(({ record }) => record?.findings?.some(({ isAccepted }) => isAccepted))
+    ? say`Every drill ran. Only known failures missed a limit.`
+    : say`Every drill ran, and stayed within its limits.`;
 }
 
 /** Ranks the findings of all runs. Among equals, the run that was furthest beyond a limit leads. */

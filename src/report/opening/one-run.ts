@@ -17,13 +17,15 @@ import { OUTCOME_TEXT } from "../terms.ts";
 import { describeOutcome, layOutOpening, type Opening } from "./opening.ts";
 
 export const PARTIAL_SIGN = "○";
+export const ACCEPTED_SIGN = "!";
 
 /** With `run`, nothing is shown as met unless that run has a result. */
 export function findingBadge(
-  finding: Pick<Finding, "verdict" | "isPartial">,
+  finding: Pick<Finding, "verdict" | "isPartial" | "isAccepted">,
   run?: RunEnding,
 ): Inline {
   const verdict = run === undefined ? finding.verdict : shownVerdict(finding.verdict, run);
+  if (finding.isAccepted === true) return badge("none", say`accepted{@harm}`, ACCEPTED_SIGN);
   if (finding.isPartial === true) return badge("none", say`partly tested`, PARTIAL_SIGN);
   return verdict === null || verdict === "inconclusive"
     ? badge(verdict ?? "none", say`not judged{@harm}`)

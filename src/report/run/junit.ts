@@ -42,11 +42,12 @@ function totals(suites: readonly JunitSuite[]): string {
 
 function testSuite(suite: JunitSuite): string {
   const name = escapeXml(suite.name);
+  const accepted = suite.cases.filter(({ problem }) => problem?.element === "skipped");
   const skipped = suite.skipped.map(
     ([what, why]) =>
       `    <testcase classname="${name}.run" name="${escapeXml(what)}" time="0.000"><skipped message="${escapeXml(why)}"/></testcase>`,
   );
-  return `  <testsuite name="${name}" ${totals([suite])} skipped="${skipped.length}" time="${seconds(suite.durationMs)}" timestamp="${timestamp(suite.startedAt)}" hostname="${escapeXml(suite.host)}">
+  return `  <testsuite name="${name}" ${totals([suite])} skipped="${skipped.length + accepted.length}" time="${seconds(suite.durationMs)}" timestamp="${timestamp(suite.startedAt)}" hostname="${escapeXml(suite.host)}">
     <properties>
 ${suite.properties.map(([key, value]) => `      <property name="${escapeXml(key)}" value="${escapeXml(value)}"/>`).join("\n")}
     </properties>
@@ -88,6 +89,8 @@ export function junitSuite(record: RunRecord): JunitSuite {
 function testCase(suite: string, one: TestCase): string {
   const head = `    <testcase classname="${escapeXml(`${suite}.${one.group}`)}" name="${escapeXml(one.name)}" time="${seconds(one.timeMs)}"`;
   if (one.problem === null) return `${head}/>`;
+  if (one.problem.element === "skipped")
+    return `${head}><skipped message="${escapeXml(oneLine(one.problem.message))}"/></testcase>`;
   const { element, type, message, detail } = one.problem;
   return `${head}>
       <${element} type="${escapeXml(type)}" message="${escapeXml(oneLine(message))}">${escapeXml(detail)}</${element}>

@@ -18,9 +18,9 @@ export interface TestCase {
 export interface TestProblem {
   /**
    * "failure" is a missed objective. "error" means no conclusion is possible, which is neither a
-   * pass nor a skip.
+   * pass nor a skip. "skipped" is a failure that the team has accepted.
    */
-  readonly element: "failure" | "error";
+  readonly element: "failure" | "error" | "skipped";
   readonly type: string;
   readonly message: string;
   readonly detail: string;
@@ -32,4 +32,11 @@ export interface TestCaseSource {
   readonly position: "before objectives" | "after objectives";
   /** Called for every run. Must be pure. */
   readonly ofRun: (record: RunRecord) => readonly TestCase[];
+}
+
+/** A known failure must neither count as passed nor turn a pipeline red. */
+export function markAccepted(problem: TestProblem, reason: string | undefined): TestProblem {
+  return reason === undefined
+    ? problem
+    : { ...problem, element: "skipped", message: `accepted (${reason}): ${problem.message}` };
 }

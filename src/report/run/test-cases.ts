@@ -8,7 +8,7 @@ import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { featureTestCases } from "../../features/joined/test-cases.ts";
 import { oneLine } from "../html/escape.ts";
 import { shownVerdict } from "./no-result.ts";
-import type { TestCase, TestCaseSource, TestProblem } from "./test-case.ts";
+import { markAccepted, type TestCase, type TestCaseSource, type TestProblem } from "./test-case.ts";
 
 /** Longest test name in characters; some servers cut or refuse longer ones. */
 export const MAX_TEST_NAME_LENGTH = 200;
@@ -42,7 +42,7 @@ function objectiveCase(objective: ObjectiveResult, record: RunRecord): TestCase 
     problem:
       verdict === "met"
         ? null
-        : {
+        : markAccepted({
             element: verdict === "missed" ? "failure" : "error",
             type: verdict === "missed" ? `objective.${spec.promise.kind}` : "inconclusive",
             message,
@@ -50,7 +50,7 @@ function objectiveCase(objective: ObjectiveResult, record: RunRecord): TestCase 
               spec.source === null
                 ? message
                 : `${message}\nsource of the objective: ${spec.source}`,
-          },
+          }, verdict === "missed" ? objective.accepted : undefined),
   };
 }
 

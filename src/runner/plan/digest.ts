@@ -21,6 +21,7 @@ export const PLAN_FIELDS: FieldRoles<Plan> = {
   seed: "covered",
   suppliedParts: "covered",
   accept: "covered",
+  workloadsDigest: "covered",
   steps: "covered",
   supplied: "display",
   unwatched: "display",

@@ -1,10 +1,11 @@
 // Decides a fault's goal: whether the service must recover while the fault is in ("survive"), or
 // only after it has ended. Also works out how long a fault to survive may be held.
 
+import { findLongestDowntimeMs } from "../../core/application/workload-settings.ts";
 import { isHandedOver } from "../../core/ending-step.ts";
 import { quorumSize } from "../../core/etcd/quorum.ts";
 import type { FaultGoal } from "../../core/fault-goal.ts";
-import { isServiceRto, type ServiceRto } from "../../core/objective.ts";
+import { countsRequests, isServiceRto, type ServiceRto } from "../../core/objective.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import type { DrillStep, Playbook } from "../../core/playbook.ts";
 
@@ -43,11 +44,17 @@ export function resolveGoal(
   return losesQuorum || losesApi ? "come-back" : "survive";
 }
 
-export function listServiceLimits(
-  { objectives }: Playbook,
-  { name }: DrillStep,
-): readonly ServiceRto[] {
-  return objectives.filter(isServiceRto).filter(({ step }) => (step ?? name) === name);
+/** The limits that a fault must outlast. A suite may give a workload more time than the playbook. */
+export function listServiceLimits(playbook: Playbook, { name }: DrillStep): readonly ServiceRto[] {
+  const bound = playbook.objectives.filter(({ step }) => (step ?? name) === name);
+  const longestMs = findLongestDowntimeMs(playbook);
+  if (longestMs === 0) return bound.filter(isServiceRto);
+  return bound
+    .filter((spec) => isServiceRto(spec) || countsRequests(spec.promise))
+    .map((spec) => {
+      const limitMs = Math.max(longestMs, isServiceRto(spec) ? spec.promise.limitMs : 0);
+      return { ...spec, promise: { kind: "rto", of: "serviceRestored", limitMs } };
+    });
 }
 
 /** The longest that a fault to survive stays in, from its start; 0 if its hold is fixed. */

@@ -1,4 +1,6 @@
 // Turns a playbook into a plan, by asking each drill for its operations on the live target.
+import { sha256 } from "../../util/digest.ts";
+import { stableStringify } from "../../util/json.ts";
 import { planVictims, type StepPlan } from "../../core/drill.ts";
 import { findEndingStep } from "../../core/ending-step.ts";
 import { votingMembers } from "../../core/etcd/voters.ts";
@@ -136,6 +138,7 @@ export async function makePlan(
     ...listSupplied(playbook),
     ...explainUnwatched(playbook),
     ...(playbook.accept && { accept: playbook.accept }),
+    ...(playbook.workloads && { workloadsDigest: sha256(stableStringify(playbook.workloads)) }),
     ...(watched.length > 0 &&
       steps.some(({ nodesDown }) => nodesDown !== undefined) && { prefersWatched: true }),
     steps,

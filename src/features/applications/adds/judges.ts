@@ -5,6 +5,7 @@
 import type { RunJudge } from "../../../measure/judges/run-judge.ts";
 import { assessGaps } from "../measure/assess-gaps.ts";
 import { assessWorkloads } from "../measure/assess-workloads.ts";
+import { refineObjectives } from "../measure/limits/refine-objectives.ts";
 import { assessPodLives } from "../measure/pod-lives.ts";
 import { assessReleaseChanges } from "../measure/release/assess-changes.ts";
 import { assessReleaseOutcome } from "../measure/release/assess-outcome.ts";
@@ -16,6 +17,7 @@ export const judges: readonly RunJudge[] = [
   { assess: assessReleaseOutcome },
   {
     assess: (collected, ...rest) => addStores(assessWorkloads(collected, ...rest), collected),
+    refineObjectives,
     reviewAfterCredit: voidIfSparedWasLost,
 
     printFields: ({ workloads }, print) => ({

@@ -13,12 +13,13 @@ export const resultParts: readonly ResultPart[] = [
 
 function listWorkloads({ playbook, record }: RunDone): readonly Api.WorkloadResult[] {
   return (record?.workloads ?? []).map(
-    ({ name, verdict, measured, writes, causes, evidence, isPartial, isAdvisory }) => ({
+    ({ name, verdict, measured, writes, causes, evidence, isPartial, isAdvisory, accepted }) => ({
       playbook: playbook.name,
       name,
       verdict,
       ...(isPartial && { isPartial }),
       ...(isAdvisory && { isAdvisory }),
+      ...(accepted !== undefined && { accepted }),
       measured,
       ...(writes && { writes }),
       causes: causes.map(({ id, text, patch }) => ({ id, text, patch })),

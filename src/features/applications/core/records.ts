@@ -3,6 +3,7 @@
 import type { Fragility } from "../../../core/application/fragile.ts";
 import type { Role } from "../../../core/application/roles.ts";
 
+import type { WorkloadLimits } from "../../../core/application/workload-settings.ts";
 import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { FromMessage } from "../../../core/records/recorded.ts";
@@ -29,6 +30,8 @@ export interface WorkloadWatched extends FromMessage {
   readonly needsPage?: boolean;
   /** Routes and pages that could not be asked. They change no verdict. */
   readonly untested?: readonly UntestedRequest[];
+  /** From the suite: with only this drill's known failures, and the full names of what it needs. */
+  readonly limits?: WorkloadLimits;
 }
 
 /** A route or page that the run could not ask, and the reason. */
@@ -182,6 +185,8 @@ export interface WorkloadResult<Words = string> {
   readonly advice?: Words;
   /** It is inconclusive, but that has no part in the run's outcome. */
   readonly isAdvisory?: true;
+  /** The team's reason for living with this miss, which then has no part in the outcome. */
+  readonly accepted?: string;
   /** A sentence for each route or page that could not be asked. */
   readonly untested?: readonly Words[];
   /** For a table: "0 requests", "3.1 s". */

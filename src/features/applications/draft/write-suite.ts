@@ -52,13 +52,13 @@ metadata:
   title: Do requests to our application fail when its pods are disrupted?
 spec:
   target:
-${target.join("").replaceAll(/^(?=.)/gm, "    ")}  playbooks:
-    - playbook: application/rolling-restart
-      # For all four drills. Name a page that needs your data, such as paths: web=/cart
-      set: &settings { workloads: all, paths: "" }
-    - { playbook: application/pod-crash, set: *settings }
-    - { playbook: application/worker-loss, set: *settings }
-    - { playbook: application/worker-drain, set: *settings }
+${target.join("").replaceAll(/^(?=.)/gm, "    ")}  # For all drills, and for an upgrade. Name a page that needs your data, such as paths: web=/cart
+  set: { workloads: all, paths: "" }
+  playbooks:
+    - application/rolling-restart
+    - application/pod-crash
+    - application/worker-loss
+    - application/worker-drain
 `;
 }
 

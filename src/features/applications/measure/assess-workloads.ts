@@ -11,6 +11,7 @@ import type { Collected } from "../../../measure/fold/collect.ts";
 import { joinSentences } from "../../../measure/fold/words.ts";
 import type { ObjectiveJudge, Opinion } from "../../../measure/judges/run-judge.ts";
 import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
+import { asClause, storedEnglish } from "../../../text/layout.ts";
 import { abbreviateList, distinctTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import type { CauseId } from "../core/records.ts";
@@ -45,6 +46,7 @@ export function assessWorkloads(
         (what): Draft => ({ kind: "caveat", subject: say`Note`, what, verdict: null }),
       ),
     ],
+    caveats: workloads.filter(({ accepted }) => accepted !== undefined).map(describeAccepted),
     limitations: untested,
     coversObjective: (objective) =>
       isReportedByWorkloads(objective, workloads, collected, evidence),
@@ -151,6 +153,10 @@ function weighWorkload(workload: JudgedWorkload): number {
   return WEIGHT.result + 2 * Number(outlastsDependency(workload)) + Number(hasOwnCause) + strain;
 }
 
+function describeAccepted({ accepted = "", because }: JudgedWorkload): Text {
+  return say`Accepted (${storedEnglish(accepted)}): ${asClause(because)}`;
+}
+
 /** Builds a workload's finding, with its likeliest cause and its advice. */
 function workloadDraft(
   workload: JudgedWorkload,
@@ -181,6 +187,10 @@ function workloadDraft(
     ...(workload.advice !== undefined && { advice: workload.advice }),
     weight: weighWorkload(workload),
   };
+  if (workload.accepted !== undefined) {
+    const what = describeAccepted(workload);
+    return { ...draft, kind: "harm", what, verdict: null, isAccepted: true, isAlwaysShown: true };
+  }
   if (likely !== undefined) {
     const { what: cause, advice } = likely;
     return {

@@ -97,6 +97,7 @@ function readFailure(
   };
   return {
     ...readCourse(watched),
+    limits: watched.limits,
     type: disruption?.type,
     lostNodes: disruption?.type === "node" ? (disruption.nodes ?? []) : [],
     faultAtMs,

@@ -26,8 +26,9 @@ export function compareResults(a: WorkloadResult, b: WorkloadResult): number {
 function listGrades(result: WorkloadResult): readonly number[] {
   const { verdict, isAdvisory, isPartial, writes, causes, limit } = result;
   const isMissed = verdict === "missed";
+  const missed = result.accepted === undefined ? 4 : 2;
   return [
-    isAdvisory === true ? 0 : { met: 1, inconclusive: 2, missed: 3 }[verdict],
+    isAdvisory === true ? 0 : { met: 1, inconclusive: 3, missed }[verdict],
     writes?.lost ?? 0,
     Number(outlastsDependency(result)),
     // No limit measures a failure that never ended, such as a crash loop or a blocked drain.

@@ -26,6 +26,8 @@ import { type Cause, type Explanation, joinExplanation } from "./causes/cause.ts
 import { explainFailure } from "./explain-failure.ts";
 import { findGap, findReleaseGap } from "./find-gap.ts";
 import type { JudgedWorkload } from "./judged-workload.ts";
+import { findExcuse } from "./limits/downtime.ts";
+import { judgePodDowntime, type PodDowntime } from "./limits/judge-pod-downtime.ts";
 import { listWorkloadFacts, type WorkloadFacts } from "./workload-facts.ts";
 
 type Row = Omit<JudgedWorkload, "name" | "kind" | "requests" | "causes">;
@@ -41,6 +43,9 @@ interface Measurements extends WorkloadFacts {
   readonly asking: readonly string[];
   /** Each of its probes ended with an answer, after the fault. */
   readonly isAnswering: boolean;
+  /** The workloads that it needs and that were down, if that excused some of its failures. */
+  readonly excusedBy: readonly string[];
+  readonly podDowntime: PodDowntime | undefined;
 }
 
 /**
@@ -61,13 +66,16 @@ export function judgeWorkloads(
     const asking = watched.probes.filter(
       (probe) => facts.release?.retired.includes(probe) !== true,
     );
+    const ownHarms = harms.filter(({ subject }) => watched.probes.includes(subject));
     const measurements: Measurements = {
       ...facts,
       name,
       fault: faults.length === 1 ? faults.map((each) => faultText(each))[0] : undefined,
       asking,
       worst: findWorstResult(facts, asking, collected, judge),
-      harms: harms.filter(({ subject }) => watched.probes.includes(subject)),
+      harms: ownHarms,
+      excusedBy: ownHarms.length === 0 ? [] : findExcuse(facts, all, collected, evidence).by,
+      podDowntime: judgePodDowntime(facts, collected, evidence),
       isAnswering: asking.every((probe) => endsWithAnswer(probe, evidence)),
     };
     const row =
@@ -92,7 +100,7 @@ export function judgeWorkloads(
       ...row,
       ...(untested.length > 0 && { untested }),
       ...explained,
-      ...describeOutlasting(row, explained.causes, measurements),
+      ...(row.accepted === undefined && describeOutlasting(row, explained.causes, measurements)),
     };
   });
 }
@@ -121,19 +129,23 @@ function describeOutlasting(
 }
 
 function findWorstResult(
-  { watched: { probes, role }, placed }: WorkloadFacts,
+  { watched: { probes, role, traits }, placed }: WorkloadFacts,
   asking: readonly string[],
   { objectives }: Collected,
   judge: ObjectiveJudge,
 ): ObjectiveResult<Text> | undefined {
-  if (isSpared(role)) return undefined;
+  const applying = objectives.filter(({ workload }) =>
+    workload === undefined ? !isSpared(role) : workload === traits.name,
+  );
   // The team knows its Services and routes, and not the probes that Firedrill made for them.
   const names = new Map(
     role === undefined ? [] : placed.map(({ probe, subject }) => [probe, subject]),
   );
-  const judged = objectives.flatMap((spec) =>
+  const binds = (named: readonly string[], probe: string): boolean =>
+    named.length === 0 || named.includes(probe) || named.includes(declaredProbe(probe));
+  const judged = applying.flatMap((spec) =>
     probes
-      .filter((probe) => spec.probes.length === 0 || spec.probes.includes(declaredProbe(probe)))
+      .filter((probe) => binds(spec.probes, probe))
       .flatMap((probe) => {
         const result = judge({ ...spec, probes: [probe] }, names);
         return result !== undefined && (asking.includes(probe) || result.verdict === "missed")
@@ -143,7 +155,11 @@ function findWorstResult(
   );
   return judged
     .filter(({ verdict }) => verdict === worstVerdict(judged))
-    .toSorted((a, b) => limitStrain(b) - limitStrain(a))[0];
+    .toSorted(
+      (a, b) =>
+        Number(b.accepted === undefined) - Number(a.accepted === undefined) ||
+        limitStrain(b) - limitStrain(a),
+    )[0];
 }
 
 function endsWithAnswer(probe: string, { timelines, windows }: Evidence): boolean {
@@ -179,13 +195,20 @@ function findMiss(measurements: Measurements): Row | null {
       say`route is dead`,
       say`${dead.subject} answered before the upgrade, and no longer does: ${recordedText(dead.why, dead.message)}.`,
     );
-  if (worst?.verdict === "missed") return describeResult(worst, measurements);
+  if (isNewMiss(worst)) return describeResult(worst, measurements);
+  if (isNewMiss(measurements.podDowntime)) return measurements.podDowntime;
   if (!isStuck) return null;
   if (disruption?.type === "eviction" && disruption.nodes === undefined)
     return miss(say`eviction blocked`, say`The cluster refused to evict a pod of ${name}.`);
   return disruption?.type === "eviction"
     ? miss(say`drain blocked`, say`The drain could not evict a pod of ${name}.`)
     : miss(say`rollout stuck`, say`The rollout of ${name} did not finish.`);
+}
+
+function isNewMiss<T extends Pick<Row, "verdict" | "accepted">>(
+  result: T | undefined,
+): result is T {
+  return result?.verdict === "missed" && result.accepted === undefined;
 }
 
 function advisoryRow(measured: Text, because: Text): Row {
@@ -253,6 +276,8 @@ function judgeTested(measurements: Measurements): Row | null {
   const { name, watched, worst, settled, harms, isStranded, isAnswering } = measurements;
   if (worst !== undefined) return describeResult(worst, measurements);
   if (watched.role === undefined) return null;
+  const { podDowntime } = measurements;
+  if (podDowntime?.accepted !== undefined) return podDowntime;
   if (isStranded || harms.some(({ untilUndo }) => untilUndo === true))
     return advisoryRow(
       say`down until the undo`,
@@ -262,6 +287,7 @@ function judgeTested(measurements: Measurements): Row | null {
     return advisoryRow(say`not tested`, say`Firedrill could not check whether ${name} recovered.`);
   const partial = { verdict: "met", isPartial: true } as const;
   const remark = findReleaseGap(measurements)?.remark;
+  if (podDowntime !== undefined && remark === undefined) return { ...podDowntime, ...partial };
   if (measurements.asking.length === 0)
     return {
       ...partial,
@@ -287,14 +313,24 @@ function describeResult(result: ObjectiveResult<Text>, measurements: Measurement
   const { verdict, spec, measured, measuredValue, because, fact = because } = result;
   const isCount = spec.promise.kind === "failed-requests" && measuredValue !== null;
   const gap = verdict === "met" ? findGap(measurements, false) : null;
-  return {
+  const figure = appendGap(isCount ? say`${measured} failed{@workload}` : measured, measurements);
+  const row: Row = {
     verdict,
-    measured: appendGap(isCount ? say`${measured} failed{@workload}` : measured, measurements),
+    ...(result.accepted !== undefined && { accepted: result.accepted }),
+    measured: figure,
     limit: limitText(spec.promise),
     strain: limitStrain(result),
     because: (isCount && describeCount(result, measurements)) || fact,
     ...(gap !== null && { isPartial: true }),
     ...(gap?.advice !== undefined && { advice: gap.advice }),
+  };
+  if (measurements.excusedBy.length === 0) return row;
+  const needed = joinNames(measurements.excusedBy);
+  return {
+    ...row,
+    ...(verdict === "met" && { isPartial: true }),
+    measured: say`${figure} (except while ${needed} was down)`,
+    because: joinSentences(row.because, say`Requests were not counted while ${needed} was down.`),
   };
 }
 
@@ -327,11 +363,11 @@ function appendGap(figure: Text, measurements: Measurements): Text {
  * limits.
  */
 export function checkWorkloads(workloads: readonly JudgedWorkload[]): readonly CheckResult[] {
-  return workloads.flatMap(({ name, verdict, because, causes, limit, isAdvisory }) => {
-    if (verdict === "met" || isAdvisory === true) return [];
+  return workloads.flatMap(({ name, verdict, because, causes, requests, limit, isAdvisory, accepted }) => {
+    if (verdict === "met" || isAdvisory === true || accepted !== undefined) return [];
     if (verdict === "inconclusive") return results(verdict, [because]);
     const explained = (causes.length > 0 ? causes : [describeNoCause(name)]).map(joinExplanation);
-    return results(verdict, [...(limit === undefined ? [because] : []), ...explained]);
+    return results(verdict, [...(limit === undefined || requests.length === 0 ? [because] : []), ...explained]);
   });
 }
 

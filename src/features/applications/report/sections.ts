@@ -14,7 +14,7 @@ import {
   table,
   withNote,
 } from "../../../report/document/model.ts";
-import { findingBadge, PARTIAL_SIGN } from "../../../report/opening/one-run.ts";
+import { ACCEPTED_SIGN, findingBadge, PARTIAL_SIGN } from "../../../report/opening/one-run.ts";
 import { joinTexts, listNames } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import type { WorkloadResult } from "../core/records.ts";
@@ -27,8 +27,8 @@ export function workloadsPart(record: RunRecord): Section | null {
   const title = say`Workloads`;
   const rows = workloads.map((each) => [
     withNote(each.name, each.kind),
-    findingBadge({ ...each, verdict: each.isAdvisory === true ? null : each.verdict }, record),
-    withNote(each.measured, each.verdict === "inconclusive" ? each.because : ""),
+    findingBadge({ ...each, verdict: each.isAdvisory === true ? null : each.verdict, ...(each.accepted !== undefined && { isAccepted: true }) }, record),
+    withNote(each.measured, each.verdict === "inconclusive" ? each.because : (each.accepted ?? "")),
     phrase(...each.requests.map(code)),
   ]);
   const columns = [say`Workload`, say`Verdict`, say`Measured`, say`Request`];
@@ -97,6 +97,9 @@ export function footnoteResults(results: readonly WorkloadResult[]): {
       ...(results.some(({ isPartial }) => isPartial)
         ? [say`${PARTIAL_SIGN} means partly tested.`]
         : []),
+      ...(results.some(({ accepted }) => accepted !== undefined)
+        ? [say`${ACCEPTED_SIGN} means a known failure, which the suite accepts.`]
+        : []),
       ...notes.map((note, index) => `[${index + 1}] ${note}`),
     ],
   };
@@ -128,6 +131,7 @@ function cellBadge(cell: WorkloadResult | null, notes: readonly string[]): Inlin
     REMARK,
     (_all, note: string) => ` [${notes.indexOf(note) + 1}]`,
   );
+  if (cell.accepted !== undefined) return badge("none", figure, ACCEPTED_SIGN);
   if (cell.isPartial === true) return badge("none", figure, PARTIAL_SIGN);
   return badge(cell.isAdvisory === true ? "none" : cell.verdict, figure);
 }

@@ -1,5 +1,5 @@
 // Turns a workload's result into a JUnit test case, with its causes, patches and evidence.
-import type { TestCase } from "../../../report/run/test-case.ts";
+import { markAccepted, type TestCase } from "../../../report/run/test-case.ts";
 import type { WorkloadResult } from "../core/records.ts";
 import { mergePatches } from "./merge-patches.ts";
 
@@ -8,6 +8,7 @@ export function workloadCase({
   verdict,
   because,
   causes,
+  accepted,
   evidence = [],
 }: WorkloadResult): TestCase {
   const message = [...causes.map(({ text }) => text), because].join(" ");
@@ -24,6 +25,6 @@ export function workloadCase({
     group: "workload",
     name,
     timeMs: 0,
-    problem: verdict === "met" ? null : { ...kind, message, detail },
+    problem: verdict === "met" ? null : markAccepted({ ...kind, message, detail }, accepted),
   };
 }

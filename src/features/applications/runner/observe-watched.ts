@@ -4,6 +4,7 @@
 import type { ObserveRun } from "../../../runner/run/observer.ts";
 import { isReleaseStep } from "../core/release-acts.ts";
 import { describeWatched } from "./describe-watched.ts";
+import { requireKnownWorkloads, resolveLimits } from "./resolve-limits.ts";
 
 declare module "../../../runner/adapters.ts" {
   interface Adapters {
@@ -21,11 +22,15 @@ export const observeWatched: ObserveRun = ({ playbook, adapters }) => {
     },
     start: ({ journal }) => ({
       onPlaced: ({ watched = [] }, placement) => {
-        for (const workload of watched)
+        const names = watched.map(({ traits }) => traits.name);
+        if (watched.some(({ role }) => role !== undefined)) requireKnownWorkloads(playbook, names);
+        for (const workload of watched) {
+          const limits = resolveLimits(playbook, workload.traits.name, names);
           journal.append({
             type: "workload.watched",
-            data: describeWatched(workload, placement, routes),
+            data: { ...describeWatched(workload, placement, routes), ...(limits && { limits }) },
           });
+        }
         if (!playbook.method.some(isReleaseStep)) return;
         for (const { placed } of placement.working.filter((each) => each.placed.route)) {
           subjects.set(placed.probe, placed.subject);

@@ -1,6 +1,7 @@
 // The facts about a workload that failed a drill, from which the other files in this folder find
 // the likely causes.
 
+import type { WorkloadLimits } from "../../../../core/application/workload-settings.ts";
 import type { Disruption } from "../../../../core/application/disruption.ts";
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import type { Span } from "../../../../measure/spans.ts";
@@ -21,6 +22,8 @@ export interface Course {
 }
 
 export interface Failure extends Course {
+  /** From the suite. */
+  readonly limits?: WorkloadLimits | undefined;
   /** Undefined if no fault reached its pods. */
   readonly type: Disruption["type"] | undefined;
   readonly faultAtMs: number;

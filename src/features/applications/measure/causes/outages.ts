@@ -3,6 +3,8 @@
 
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import { overlapMs } from "../../../../measure/spans.ts";
+import { joinSentences } from "../../../../measure/fold/words.ts";
+import { offerLimit } from "../limits/offer-limit.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import { breaksQuorum } from "../../core/breaks-quorum.ts";
@@ -75,7 +77,8 @@ function findOverlappingBudgets({ name, budgets }: WorkloadTraits): Cause | null
   };
 }
 
-function findOneReplica({ traits, type }: Failure): Cause | null {
+function findOneReplica(failure: Failure): Cause | null {
+  const { traits, type } = failure;
   const id = "one-replica";
   const { name, kind, placement, autoscaler } = traits;
   // A Deployment starts the new pod before it stops the old one.
@@ -90,7 +93,10 @@ function findOneReplica({ traits, type }: Failure): Cause | null {
     return {
       id,
       what: say`Likely cause: ${name} has one replica. ${objection}`,
-      advice: say`Copies may not share their data, so use the application's own failover, or leave it out with --set workloads=all,-${name}, which leaves its data unchecked.`,
+      advice: joinSentences(
+        say`Copies may not share their data, so use the application's own failover, or plan for the downtime.`,
+        offerLimit(failure),
+      ),
       patch: "",
     };
   const isPinned = placement === "nodeName" || placement === "nodeSelector";
@@ -117,7 +123,8 @@ function findOneReplica({ traits, type }: Failure): Cause | null {
   };
 }
 
-function findStoppingRollout({ traits, type }: Failure): Cause | null {
+function findStoppingRollout(failure: Failure): Cause | null {
+  const { traits, type } = failure;
   const id = "rollout-stops-all";
   if (type !== "restart" || !traits.rolloutStopsAll) return null;
   const state = describeState(traits);
@@ -126,7 +133,7 @@ function findStoppingRollout({ traits, type }: Failure): Cause | null {
     return {
       id,
       what: say`Likely cause: a rollout of ${traits.name} stops all old pods before a new one is ready. ${state}`,
-      advice: say`Keep that strategy and plan for the downtime, or leave it out with --set workloads=all,-${traits.name}, which leaves its data unchecked.`,
+      advice: joinSentences(say`Keep that strategy, and plan for the downtime.`, offerLimit(failure)),
       patch: "",
     };
   return {

@@ -18,7 +18,8 @@ export function voidIfReleaseUntested(
   evidence: Evidence,
 ): ObjectiveResult<Text> {
   const { spec, verdict } = result;
-  if (verdict === "missed" || !countsRequests(spec.promise)) return result;
+  const isAboutRequests = countsRequests(spec.promise) || spec.workload !== undefined;
+  if (verdict === "missed" || !isAboutRequests) return result;
   if (listReleaseSteps(collected).some(({ status }) => status !== "done")) {
     const because = say`The release did not go through, so its requests were not tested.`;
     return { ...result, verdict: "inconclusive", because, remedy: { change: "nothing" } };

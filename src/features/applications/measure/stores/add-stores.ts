@@ -14,6 +14,7 @@ import {
   recordObstacle,
   type StoreChecked,
 } from "../../core/store-records.ts";
+import { applyOwnRpos } from "../limits/own-rpos.ts";
 import { listWatched } from "../workload-facts.ts";
 import { type JudgedStore, judgeStore, readObstacle } from "./judge-store.ts";
 import { addToRows, isDeciding } from "./store-rows.ts";
@@ -23,9 +24,8 @@ export function addStores(opinion: Opinion, collected: Collected): Opinion {
   const { entries } = collected;
   const releases = entries.flatMap(({ type, data }) => (type === "release.compared" ? [data] : []));
   const checked = entries.flatMap(({ type, data }) => (type === "store.checked" ? [data] : []));
-  const stores = [...checked, ...listEmptiedLeftOut(collected, releases, checked)].map((store) =>
-    judgeStore(store, releases),
-  );
+  const found = [...checked, ...listEmptiedLeftOut(collected, releases, checked)];
+  const stores = applyOwnRpos(found, collected).map((store) => judgeStore(store, releases));
   const skipped = entries.flatMap(({ type, data }) =>
     type === "stores.skipped" ? [skippedDraft(data)] : [],
   );

@@ -48,12 +48,15 @@ function createRow({ store, verdict, figure, remark, what, likely, advice }: Jud
 
 function mergeRow(row: Row, judged: JudgedStore): Row {
   const own = createRow(judged);
-  const { isAdvisory, isPartial, ...rest } = row;
+  const { isAdvisory, isPartial, accepted, ...rest } = row;
+  // A known failure covers its requests, and never its data.
+  const isAccepted = accepted !== undefined && !isDeciding(judged.verdict);
   const counting = [row, own].filter((each) => each.isAdvisory !== true);
   const verdict = counting.length === 0 ? row.verdict : worstVerdict(counting);
   return {
     ...rest,
     verdict,
+    ...(isAccepted && { accepted }),
     ...(isAdvisory && own.isAdvisory && { isAdvisory }),
     ...(verdict === "met" && (isPartial === true || !judged.isClean) && { isPartial: true }),
     measured: joinTexts([row.measured, own.measured], ";"),

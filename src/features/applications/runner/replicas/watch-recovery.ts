@@ -1,5 +1,6 @@
 // Keeps a run waiting for its workloads' replicas, and ends the wait once it is pointless.
 
+import { findLongestDowntimeMs } from "../../../../core/application/workload-settings.ts";
 import { createError } from "../../../../core/errors.ts";
 import type { Playbook } from "../../../../core/playbook.ts";
 import { recordField } from "../../../../core/records/recorded.ts";
@@ -145,7 +146,8 @@ function failsLimitedProbe(run: Run): boolean {
  * The time to wait before giving up. Never less than an objective allows, so that giving up fails
  * nothing that would meet it.
  */
-function patienceMs({ objectives, probes }: Playbook, minMs: number): number {
+function patienceMs(playbook: Playbook, minMs: number): number {
+  const { objectives, probes } = playbook;
   const everyMs = Math.max(
     0,
     ...probes.filter(({ type }) => type === "service").map((probe) => probe.everyMs),
@@ -154,5 +156,5 @@ function patienceMs({ objectives, probes }: Playbook, minMs: number): number {
     if (promise.kind === "rto") return promise.limitMs;
     return promise.kind === "failed-requests" ? promise.limit * everyMs : 0;
   });
-  return Math.max(minMs, ...limitsMs.map((ms) => ms + 2 * ANSWERING_MS));
+  return Math.max(minMs, Math.max(findLongestDowntimeMs(playbook), ...limitsMs) + 2 * ANSWERING_MS);
 }
