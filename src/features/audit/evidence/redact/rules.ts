@@ -65,8 +65,8 @@ export function redactText(
     ...(fields.has("address") ? names.address.filter((host) => !LOOPBACK.test(host)) : []),
   ];
   const sources = [
-    ...longestFirst(words).map(RegExp.escape),
-    ...(fields.has("key") ? longestFirst(names.key).map(RegExp.escape) : []),
+    ...longestFirst(words).map((each) => RegExp.escape(each)),
+    ...(fields.has("key") ? longestFirst(names.key).map((each) => RegExp.escape(each)) : []),
     ...(fields.has("operator") ? PATTERNS.operator : []).map(({ source }) => source),
     ...(fields.has("address") ? PATTERNS.address : []).map(({ source }) => source),
     ...(fields.has("path") ? PATTERNS.path : []).map(({ source }) => source),
