@@ -93,3 +93,8 @@ test("a printed command line can be pasted", () => {
     "etcdctl --endpoints=https://127.0.0.1:2379 put 'a b' 'it'\\''s'",
   );
 });
+
+test.each([60_000.25, 2 ** 40])("a time limit of %s ms is accepted", async (timeoutMs) => {
+  const { exitCode } = await runTool("true", [], { timeoutMs }, new AbortController().signal);
+  expect(exitCode).toBe(0);
+});

@@ -81,6 +81,8 @@ export interface RunningTool {
 const TAIL_CHARS = 4096;
 const STDOUT_MAX_CHARS = 16 * 1024 * 1024;
 const KILL_AFTER_MS = 5000;
+/** The longest delay of Node's timers. */
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /**
  * Runs a program to completion. Throws TOOL_MISSING, TOOL_FAILED or TIMED_OUT, or the signal's
@@ -109,7 +111,8 @@ export async function runTool(
     reject: false,
     ...streams(options, keepLast),
     cancelSignal: signal,
-    timeout: options.timeoutMs,
+    // Callers pass the time that is left, and execa refuses a fraction.
+    timeout: Math.min(Math.ceil(options.timeoutMs), MAX_TIMEOUT_MS),
     forceKillAfterDelay: KILL_AFTER_MS,
     maxBuffer: STDOUT_MAX_CHARS,
     ...processOptions(options),
