@@ -102,7 +102,9 @@ export function minRequests(threshold: RequestThreshold): number {
 export function findShortfall(question: RequestQuery): Shortfall | null {
   const { spec, promise, window } = question;
   // A change can't be held longer, so its count is final however few requests it took.
-  const needed = window.stays && promise.kind === "failed-requests" ? 1 : minRequests(promise);
+  // So is that of a workload's own limit: the run has waited until the workload was steady.
+  const isFinal = window.stays || spec.workload !== undefined;
+  const needed = isFinal && promise.kind === "failed-requests" ? 1 : minRequests(promise);
   const short = rankFindings(question).filter(
     ({ sampled, series }) => sampled < needed && series.isRetired !== true,
   );

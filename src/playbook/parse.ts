@@ -215,7 +215,10 @@ function readDocument(
   }
   const parameters = readParameters(
     ownField(ownField(bare, "spec"), "parameters"),
-    Object.assign({}, ...[...(options.shared ?? []), options.preset, options].map((each) => each?.set)),
+    Object.assign(
+      {},
+      ...[...(options.shared ?? []), options.preset, options].map((each) => each?.set),
+    ),
     judge,
     reportSet,
   );

@@ -118,8 +118,7 @@ export async function readPlaybooks(
     const suite = readSuite(read.text, file);
     sources.set(file, read.text);
     for (const line of describeCutTexts(read.text, file)) notes.add(line);
-    if (suite === null)
-      files.set(key, { ...read, ...describeOrigin({ preset, host, settings }) });
+    if (suite === null) files.set(key, { ...read, ...describeOrigin({ preset, host, settings }) });
     else if ("problems" in suite) problems.push(...suite.problems);
     else if (preset !== undefined) {
       const message = `"${file}" is a suite, which has no parameters`;

@@ -26,7 +26,10 @@ export function withWorkloads(playbook: Playbook, suites: readonly Suite[] = [])
 }
 
 /** Lists the settings of a suite that would have no effect on any of its playbooks. */
-export function findUnusedSettings(suite: Suite, playbooks: readonly Playbook[]): readonly Problem[] {
+export function findUnusedSettings(
+  suite: Suite,
+  playbooks: readonly Playbook[],
+): readonly Problem[] {
   const known = new Set(playbooks.flatMap(({ parameters }) => Object.keys(parameters)));
   const problems = Object.keys(suite.set)
     .filter((name) => !known.has(name))

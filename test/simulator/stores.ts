@@ -1,5 +1,5 @@
 // Runs the playbooks of one command against a Redis whose rows a test can lose.
-import type { Playbook } from "../../src/core/playbook.ts";
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,6 +7,7 @@ import { onTestFinished } from "vitest";
 import type { DeployedSource } from "../../src/core/application/deploy.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
 import type { KubeObject, Pod } from "../../src/core/kube/objects.ts";
+import type { Playbook } from "../../src/core/playbook.ts";
 import { WRITE } from "../../src/core/probe.ts";
 import type { RunEvent } from "../../src/core/records/event.ts";
 import type { Target } from "../../src/core/target/target.ts";

@@ -74,11 +74,12 @@ export async function parseAll(
   registry: Registry,
   set: Values,
 ): Promise<readonly Checked[]> {
-  const [{ parsePlaybook, SET_FILE }, { withFiles, withDeployPaths }, fromSuites] = await Promise.all([
-    import("../../playbook/parse.ts"),
-    import("./playbook-files.ts"),
-    import("../../playbook/suite-settings.ts"),
-  ]);
+  const [{ parsePlaybook, SET_FILE }, { withFiles, withDeployPaths }, fromSuites] =
+    await Promise.all([
+      import("../../playbook/parse.ts"),
+      import("./playbook-files.ts"),
+      import("../../playbook/suite-settings.ts"),
+    ]);
   const checked: Checked[] = [];
   const unused = Object.fromEntries(
     Object.entries(set).filter(([key]) => !variantKeys.includes(key)),
@@ -113,13 +114,22 @@ export async function parseAll(
       );
     const withValues: LoadedPlaybook["withValues"] = async (values) => {
       const again = await parse(values);
-      return "problems" in again ? null : { ...fromSuites.withWorkloads(again.playbook, settings), ...added };
+      return "problems" in again
+        ? null
+        : { ...fromSuites.withWorkloads(again.playbook, settings), ...added };
     };
     const parsed = await parse();
     checked.push(
       "problems" in parsed
         ? { file, ...parsed }
-        : { file, playbook: { ...fromSuites.withWorkloads(parsed.playbook, settings), ...added, withValues } },
+        : {
+            file,
+            playbook: {
+              ...fromSuites.withWorkloads(parsed.playbook, settings),
+              ...added,
+              withValues,
+            },
+          },
     );
   }
   const playbooks = checked.flatMap((each) => ("playbook" in each ? [each.playbook] : []));

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { captureIo } from "../../../test/support/run-cli.ts";
-import { parseAll, readNamedPlaybooks } from "./load-playbooks.ts";
 import { loadRegistry } from "../registry.ts";
+import { parseAll, readNamedPlaybooks } from "./load-playbooks.ts";
 
 const UPGRADE = { isNamed: false, deploy: { upgradeFrom: [] } };
 
@@ -18,7 +18,10 @@ async function load(spec: string, set = {}, run?: object) {
   const checked = await parseAll(io, read, await loadRegistry(), set);
   return {
     playbooks: checked.flatMap((each) => ("playbook" in each ? each.playbook : [])),
-    problems: [...read.problems, ...checked.flatMap((each) => ("problems" in each ? each.problems : []))],
+    problems: [
+      ...read.problems,
+      ...checked.flatMap((each) => ("problems" in each ? each.problems : [])),
+    ],
   };
 }
 
@@ -30,7 +33,11 @@ test("a suite's settings reach its playbooks, an included suite's and the upgrad
     UPGRADE,
   );
   expect(problems).toEqual([]);
-  expect(playbooks.map(({ name }) => name).slice(0, 3)).toEqual(["upgrade", "rollback", "rolling-restart"]);
+  expect(playbooks.map(({ name }) => name).slice(0, 3)).toEqual([
+    "upgrade",
+    "rollback",
+    "rolling-restart",
+  ]);
   for (const { parameters, workloads } of playbooks) {
     expect(parameters["paths"]?.value).toBe("web=/cart");
     expect(workloads?.["db"]?.limits.downForMs).toBe(60_000);
@@ -58,7 +65,10 @@ test.each([
   ["workloads: { web: { dependsOn: [db] } }", "must be another entry"],
   ["workloads: { db: { accept: [{ reason: x }] } }", "exactly one of"],
   ["workloads: { db: { accept: [{ downFor: 1m, reason: WHY }] } }", "your own reason"],
-  ["workloads: { db: { accept: [{ downFor: 1m, reason: x, drills: [crash] }] } }", 'no drill "crash"'],
+  [
+    "workloads: { db: { accept: [{ downFor: 1m, reason: x, drills: [crash] }] } }",
+    'no drill "crash"',
+  ],
 ])("%s is refused at its place", async (spec, message) => {
   const { problems } = await load(`${spec}, playbooks: [application/pod-crash]`);
   expect(problems).toMatchObject([

@@ -136,7 +136,9 @@ function rankObjectives(
   outcome: Outcome,
 ): Readonly<Record<"outages" | "ranked", readonly ObjectiveResult<Text>[]>> {
   const deciding = objectives
-    .filter(({ verdict, accepted }) => verdict === DECIDING_VERDICT[outcome] && accepted === undefined)
+    .filter(
+      ({ verdict, accepted }) => verdict === DECIDING_VERDICT[outcome] && accepted === undefined,
+    )
     .toSorted((a, b) => limitUsage(b) - limitUsage(a));
   // The application's recovery time takes precedence over that of replicas or the API.
   const outages =

@@ -52,9 +52,16 @@ export function markIfKnown(
   const known = accept.find(({ bound }) =>
     bound === "until-undo"
       ? hasRecoveredAfterUndo(spec, evidence)
-      : judge({ ...spec, promise: bound })?.verdict === "met",
+      : !wasEndedByUndo(spec, evidence) && judge({ ...spec, promise: bound })?.verdict === "met",
   );
   return known === undefined ? result : { ...result, accepted: known.reason };
+}
+
+/** The undo cuts such a failure short, so its real extent is unknown. */
+function wasEndedByUndo(spec: ObjectiveSpec, evidence: Evidence): boolean {
+  return boundWindows(spec, evidence).some(
+    (window) => findRecovery("serviceRestored", window, spec.probes, evidence).recovery.by === "undo",
+  );
 }
 
 /** A fault without an undo, such as a restart, gives no such bound. */

@@ -20,7 +20,10 @@ export interface RunJudge {
     judgeObjective: ObjectiveJudge,
   ) => Opinion;
   /** May replace the playbook's objectives with more specific ones, before anything is judged. */
-  readonly refineObjectives?: (collected: Collected, evidence: Evidence) => readonly ObjectiveSpec[];
+  readonly refineObjectives?: (
+    collected: Collected,
+    evidence: Evidence,
+  ) => readonly ObjectiveSpec[];
   /** May void an objective's result before the core names who caused the recovery. */
   readonly reviewBeforeCredit?: Review;
   /** The same, afterwards. */

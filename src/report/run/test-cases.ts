@@ -42,15 +42,18 @@ function objectiveCase(objective: ObjectiveResult, record: RunRecord): TestCase 
     problem:
       verdict === "met"
         ? null
-        : markAccepted({
-            element: verdict === "missed" ? "failure" : "error",
-            type: verdict === "missed" ? `objective.${spec.promise.kind}` : "inconclusive",
-            message,
-            detail:
-              spec.source === null
-                ? message
-                : `${message}\nsource of the objective: ${spec.source}`,
-          }, verdict === "missed" ? objective.accepted : undefined),
+        : markAccepted(
+            {
+              element: verdict === "missed" ? "failure" : "error",
+              type: verdict === "missed" ? `objective.${spec.promise.kind}` : "inconclusive",
+              message,
+              detail:
+                spec.source === null
+                  ? message
+                  : `${message}\nsource of the objective: ${spec.source}`,
+            },
+            verdict === "missed" ? objective.accepted : undefined,
+          ),
   };
 }
 

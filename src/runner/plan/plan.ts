@@ -1,6 +1,5 @@
 // Turns a playbook into a plan, by asking each drill for its operations on the live target.
-import { sha256 } from "../../util/digest.ts";
-import { stableStringify } from "../../util/json.ts";
+
 import { planVictims, type StepPlan } from "../../core/drill.ts";
 import { findEndingStep } from "../../core/ending-step.ts";
 import { votingMembers } from "../../core/etcd/voters.ts";
@@ -17,7 +16,9 @@ import { siteTarget, splitBySite } from "../../core/sites/sites.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { messageText } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
 import type { Json } from "../../util/json.ts";
+import { stableStringify } from "../../util/json.ts";
 import { readCluster, retryUntilPicked } from "../recheck.ts";
 import type { RunOptions } from "../run-options.ts";
 import { requireRunbookRunner } from "../steps/require-runbook-runner.ts";

@@ -27,7 +27,14 @@ export function workloadsPart(record: RunRecord): Section | null {
   const title = say`Workloads`;
   const rows = workloads.map((each) => [
     withNote(each.name, each.kind),
-    findingBadge({ ...each, verdict: each.isAdvisory === true ? null : each.verdict, ...(each.accepted !== undefined && { isAccepted: true }) }, record),
+    findingBadge(
+      {
+        ...each,
+        verdict: each.isAdvisory === true ? null : each.verdict,
+        ...(each.accepted !== undefined && { isAccepted: true }),
+      },
+      record,
+    ),
     withNote(each.measured, each.verdict === "inconclusive" ? each.because : (each.accepted ?? "")),
     phrase(...each.requests.map(code)),
   ]);

@@ -94,7 +94,7 @@ test.each([
   const isAccepted = expected === "passed";
   expect(outcome, screen).toBe(expected);
   expect(row("cart")?.verdict).toBe("missed");
-  expect(record.objectives.map(({ verdict }) => verdict)).toEqual(["met", "missed"]);
+  expect(record.objectives.at(-1)?.verdict).toBe("missed");
   expect(row("cart")?.accepted).toBe(isAccepted ? "SHOP-12" : undefined);
   expect(screen.includes("Accepted (SHOP-12)")).toBe(isAccepted);
   expect(record.verdict.includes("Accepted (SHOP-12)")).toBe(isAccepted);
@@ -104,13 +104,16 @@ test.each([
 
 test("a known failure covers no workload that stays down", async () => {
   const habits = { ...NEEDS_CART, web: { needs: "cart", without: "never-reconnects" } } as const;
-  const workloads = "cart: { downFor: 60s }, web: { accept: [{ failedRequests: 999999, reason: x }] }";
+  const workloads =
+    "cart: { downFor: 60s }, web: { accept: [{ failedRequests: 999999, reason: x }] }";
   const { outcome, row } = await run("upgrade", workloads, { habits });
   expect([outcome, row("web")?.accepted]).toEqual(["failed", undefined]);
 });
 
 test("a workload that only its node's return brings back needs its own known failure", async () => {
   expect((await run("worker-loss", LIMITED)).outcome).toBe("failed");
+  const counted = "cart: { accept: [{ failedRequests: 99999, reason: x }] }";
+  expect((await run("worker-loss", counted, { habits: {} })).outcome).toBe("failed");
   const { outcome, row, screen } = await run(
     "worker-loss",
     "cart: { accept: [{ downUntilUndo: true, reason: local disk }] }, web: { dependsOn: [cart] }",

@@ -1,8 +1,8 @@
 // The facts about a workload that failed a drill, from which the other files in this folder find
 // the likely causes.
 
-import type { WorkloadLimits } from "../../../../core/application/workload-settings.ts";
 import type { Disruption } from "../../../../core/application/disruption.ts";
+import type { WorkloadLimits } from "../../../../core/application/workload-settings.ts";
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import type { Span } from "../../../../measure/spans.ts";
 import type { PodDiagnosis } from "../../core/records.ts";

@@ -2,12 +2,12 @@
 // causes lie in its settings (`traits`), such as one replica, and most come with a patch.
 
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
-import { overlapMs } from "../../../../measure/spans.ts";
 import { joinSentences } from "../../../../measure/fold/words.ts";
-import { offerLimit } from "../limits/offer-limit.ts";
+import { overlapMs } from "../../../../measure/spans.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import { breaksQuorum } from "../../core/breaks-quorum.ts";
+import { offerLimit } from "../limits/offer-limit.ts";
 import type { Cause } from "./cause.ts";
 import { isUnanswered } from "./failed-requests.ts";
 import type { Failure } from "./failure.ts";
@@ -133,7 +133,10 @@ function findStoppingRollout(failure: Failure): Cause | null {
     return {
       id,
       what: say`Likely cause: a rollout of ${traits.name} stops all old pods before a new one is ready. ${state}`,
-      advice: joinSentences(say`Keep that strategy, and plan for the downtime.`, offerLimit(failure)),
+      advice: joinSentences(
+        say`Keep that strategy, and plan for the downtime.`,
+        offerLimit(failure),
+      ),
       patch: "",
     };
   return {

@@ -22,7 +22,8 @@ export function judgePodDowntime(
 ): PodDowntime | undefined {
   const { traits, probes, role, limits: { downForMs, accept = [] } = {} } = facts.watched;
   const isGone = facts.release?.absence !== undefined;
-  if (downForMs === undefined || probes.length > 0 || role === "left-out" || isGone) return undefined;
+  if (downForMs === undefined || probes.length > 0 || role === "left-out" || isGone)
+    return undefined;
   const spans = listDownSpans(facts, collected, evidence);
   if (spans.length === 0) return undefined;
   const downMs = spans.reduce(

@@ -1,5 +1,6 @@
 // Offers the setting with which a suite allows the downtime of a workload that must run alone.
 
+import { joinSentences } from "../../../../measure/fold/words.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import type { Failure } from "../causes/failure.ts";
 import { mayBeBoundToNode } from "../causes/state.ts";
@@ -9,9 +10,13 @@ export function offerLimit({ traits, type, limits = {} }: Failure): Text {
   const { name } = traits;
   const { downForMs, accept = [] } = limits;
   const waitsForNode = (type === "node" || type === "eviction") && mayBeBoundToNode(traits);
-  if (waitsForNode && !accept.some(({ downUntilUndo }) => downUntilUndo))
-    return say`If its volume can't leave its node, add ${`${name}: { accept: [{ downUntilUndo: true, reason: WHY }] }`} to your suite's spec.workloads, and ${`dependsOn: [${name}]`} to the workloads that need it.`;
-  return downForMs === undefined
-    ? say`To allow that, add ${`${name}: { downFor: 60s }`} to your suite's spec.workloads, and ${`dependsOn: [${name}]`} to the workloads that need it.`
-    : say`Make it start faster, or raise its downFor in your suite.`;
+  const limit =
+    downForMs === undefined
+      ? say`To allow that, add ${`${name}: { downFor: 60s }`} to your suite's spec.workloads, and ${`dependsOn: [${name}]`} to the workloads that need it.`
+      : say`Make it start faster, or raise its downFor in your suite.`;
+  if (!waitsForNode || accept.some(({ downUntilUndo }) => downUntilUndo)) return limit;
+  return joinSentences(
+    limit,
+    say`If its volume can't leave its node, also give it ${"accept: [{ downUntilUndo: true, reason: WHY }]"}.`,
+  );
 }

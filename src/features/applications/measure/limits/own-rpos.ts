@@ -19,7 +19,9 @@ export function applyOwnRpos(
   const isSame = (name: string, { workload, formerly }: StoreChecked): boolean =>
     name === workload || name === formerly;
   const uncounted = limited
-    .filter(({ workload, role }) => !isSpared(role) && !stores.some((each) => isSame(workload, each)))
+    .filter(
+      ({ workload, role }) => !isSpared(role) && !stores.some((each) => isSame(workload, each)),
+    )
     .map(
       ({ role: _role, ...rules }): StoreChecked => ({
         ...rules,
