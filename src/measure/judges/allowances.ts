@@ -60,7 +60,8 @@ export function markIfKnown(
 /** The undo cuts such a failure short, so its real extent is unknown. */
 function wasEndedByUndo(spec: ObjectiveSpec, evidence: Evidence): boolean {
   return boundWindows(spec, evidence).some(
-    (window) => findRecovery("serviceRestored", window, spec.probes, evidence).recovery.by === "undo",
+    (window) =>
+      findRecovery("serviceRestored", window, spec.probes, evidence).recovery.by === "undo",
   );
 }
 
