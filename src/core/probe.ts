@@ -136,6 +136,8 @@ export const SAMPLE = {
   otherStatus: 30,
   status4xx: 40,
   status429: 41,
+  /** A request with a session got the answer that it gets without one. */
+  loggedOut: 42,
   status5xx: 50,
   status502: 52,
   status503: 53,

@@ -25,6 +25,7 @@ const REASON_TEXT: Readonly<Record<Exclude<keyof typeof SAMPLE, "ok" | "notSampl
   otherStatus: say`unexpected status`,
   status4xx: "HTTP 4xx",
   status429: "HTTP 429",
+  loggedOut: say`logged out`,
   status5xx: "HTTP 5xx",
   status502: "HTTP 502",
   status503: "HTTP 503",

@@ -13,6 +13,7 @@ import { deadline, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { appendIfPossible } from "./acts.ts";
 import type { Live, LiveProbe } from "./live.ts";
+import { longestTeamIntervalMs } from "./measuring/team-requests.ts";
 import type { Watch } from "./watch/watch.ts";
 
 /** Time to wait after an abort, for redundancy only, since no measurement is needed any more. */
@@ -269,7 +270,11 @@ async function outlastFault(
     0,
     ...playbook.probes.filter(({ id }) => needed.has(id)).map(({ everyMs }) => everyMs),
   );
-  const untilMs = (watch.injectedMs() ?? -Infinity) + playbook.after.recoveredForMs + sampleMs;
+  const untilMs = Math.max(
+    (watch.injectedMs() ?? -Infinity) + playbook.after.recoveredForMs + sampleMs,
+    // A rare request must reach the pods that are left at the end, and not only their predecessors.
+    journal.nowMs() + longestTeamIntervalMs(playbook.probes),
+  );
   if (untilMs > journal.nowMs()) await sleep(untilMs - journal.nowMs(), signal);
 }
 

@@ -59,7 +59,7 @@ export interface RequestTarget {
   readonly protocol: (typeof PROTOCOLS)[number];
   /** With its port, unless that is the protocol's default. */
   readonly host: string;
-  /** The path of a GET request, without its query. Absent for any other request. */
+  /** The path of a GET request, without its query. Absent for any other or listed request. */
   readonly pagePath?: string;
 }
 
@@ -78,6 +78,8 @@ export interface ProbePlaced extends RequestTarget {
   readonly request: string;
   /** An error such as 404 counts as its answer, because no page succeeded. */
   readonly expectsRefusal?: boolean;
+  /** The team listed it under a workload's `requests`. */
+  readonly isListed?: boolean;
   readonly connection: "new" | "kept" | "mixed";
   /** Samples are ignored from the first fault that hits this node. */
   readonly node: string;

@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { requestFields } from "../../core/application/request-fields.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
-import { requestFields, secretPermissions } from "../request/fields.ts";
+import { secretPermissions } from "../request/fields.ts";
 
 /** A service in front of the cluster, or beside it. */
 export const http: ProbeKind = defineProbe({

@@ -1,5 +1,6 @@
 // The parameters and permissions of the probe `service`, which sends requests from a client pod.
 import { z } from "zod";
+import { requestFields } from "../../core/application/request-fields.ts";
 import { SELECTION_HELP, selectionField } from "../../core/application/selection.ts";
 import { READ_APPLICATION, WATCH_APPLICATION } from "../../core/application/workloads.ts";
 import { type Permission, PROBES_NAMESPACE } from "../../core/kube/permission.ts";
@@ -8,7 +9,7 @@ import { SERVICE_PROBE } from "../../core/records/customers.ts";
 import { IMAGES, NODE_JS } from "../../core/versions.ts";
 import { say } from "../../text/say.ts";
 import { DURATION_PATTERN } from "../../util/duration.ts";
-import { requestFields, secretPermissions } from "../request/fields.ts";
+import { secretPermissions } from "../request/fields.ts";
 
 /** The value of `service` that turns the probe off. */
 export const NO_SERVICE = "none";

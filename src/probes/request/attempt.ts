@@ -3,6 +3,7 @@
 import type { IncomingMessage } from "node:http";
 import { isIP, type LookupFunction } from "node:net";
 import type { ConnectionOptions } from "node:tls";
+import type { TokenRule } from "../../core/application/team-requests.ts";
 import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 
 /** A request with its credentials filled in. Never journaled. */
@@ -22,6 +23,22 @@ export interface Request {
     readonly rejectUnauthorized: boolean;
   };
   readonly connection: "new" | "kept" | "mixed";
+  /** The path of the only redirect that is an answer, perhaps with a final *. Null if none is. */
+  readonly redirectsTo?: string | null | undefined;
+  /** It changes data, so it is never sent again once the server may have seen it. */
+  readonly isWrite?: boolean | undefined;
+  /** The login whose session it uses. */
+  readonly login?: Login | undefined;
+  /** The answer that it gets without that session. */
+  readonly loggedOut?: Pick<Answer, "code" | "detail"> | undefined;
+}
+
+export interface Login {
+  /** Requests with the same id share a session. */
+  readonly id: string;
+  readonly request: Request;
+  readonly deadlineMs: number;
+  readonly token?: TokenRule | undefined;
 }
 
 export interface Answer {
@@ -37,6 +54,8 @@ export interface Answer {
 export interface Attempt {
   /** The options of a new connection. Each call takes another source port. */
   readonly source: () => { readonly lookup: LookupFunction; readonly localPort?: number };
+  /** The headers of the session at this moment. They replace the request's own. */
+  readonly sessionHeaders?: (() => Request["headers"]) | undefined;
   readonly onResponse: ((response: IncomingMessage) => void) | undefined;
   readonly settle: (
     code: SampleCode,
@@ -91,7 +110,9 @@ export function fail(attempt: Attempt, error: NodeJS.ErrnoException): void {
     error instanceof AggregateError ? error.errors[0] : error
   ) as NodeJS.ErrnoException;
   const name = cause.code ?? "";
-  if (PORT_TAKEN.test(name) && attempt.repeat()) return;
+  // Nothing was sent without a connection, so even a write may try another port.
+  const isUnsent = cause.syscall !== "read" && cause.syscall !== "write";
+  if (PORT_TAKEN.test(name) && isUnsent && attempt.repeat()) return;
   const kinds = [
     [REFUSED, SAMPLE.refused],
     [RESET, SAMPLE.reset],

@@ -3,6 +3,7 @@
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { createSecureContext } from "node:tls";
+import { isSource, type Source } from "../../core/application/request-fields.ts";
 import { createError, errorSummary } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
@@ -11,7 +12,7 @@ import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { ProbeSetup } from "../protocol.ts";
 import type { Answer, Request } from "./attempt.ts";
-import { describeRequest, type RequestSettings, type Source } from "./fields.ts";
+import { describeRequest, type RequestSettings, type TeamSettings } from "./fields.ts";
 
 export interface Sources {
   readonly kube: Pick<KubeClient, "get"> | null;
@@ -26,7 +27,6 @@ export async function buildRequest(
   const {
     url,
     method = "GET",
-    body,
     status = null,
     expectText,
     host,
@@ -37,6 +37,8 @@ export async function buildRequest(
   const read = async (from: Source | string): Promise<string> =>
     typeof from === "string" ? from : readSource(from, sources, signal);
   const headers: Record<string, string> = { "user-agent": "firedrill", accept: "*/*" };
+  const { body, type } = await buildBody(settings, read);
+  if (type !== undefined) headers["content-type"] = type;
   for (const [name, value] of Object.entries(settings.headers ?? {}))
     headers[name.toLowerCase()] = await read(value);
   if (host !== undefined) headers["host"] = host;
@@ -79,14 +81,56 @@ export async function buildRequest(
     expectText,
     tls,
     connection: settings.connection ?? "new",
+    redirectsTo: settings.redirectsTo,
+    ...(settings.team && (await buildTeamFields(settings.team, sources, signal))),
   };
+}
+
+async function buildTeamFields(
+  { workload, isWrite, login, loggedOut }: TeamSettings,
+  sources: Sources,
+  signal: AbortSignal,
+): Promise<Pick<Request, "isWrite" | "login" | "loggedOut">> {
+  if (login === undefined) return { isWrite };
+  const { settings, ...rest } = login;
+  const request = await buildRequest(settings, sources, signal);
+  return { isWrite, loggedOut, login: { ...rest, id: workload, request } };
+}
+
+/** Encodes a form or JSON body after its secrets were read, so that they may hold any character. */
+async function buildBody(
+  { body, form, json }: RequestSettings,
+  read: (from: Source) => Promise<string>,
+): Promise<{ readonly body: string | undefined; readonly type?: string }> {
+  const fillFields = (fields: object): Promise<[string, unknown][]> =>
+    Promise.all(
+      Object.entries(fields).map(
+        async ([name, value]): Promise<[string, unknown]> => [name, await fill(value)],
+      ),
+    );
+  const fill = async (value: unknown): Promise<unknown> => {
+    if (typeof value !== "object" || value === null) return value;
+    if (isSource(value)) return read(value);
+    return Array.isArray(value)
+      ? Promise.all(value.map(fill))
+      : Object.fromEntries(await fillFields(value));
+  };
+  if (json !== undefined)
+    return {
+      body: JSON.stringify(Object.fromEntries(await fillFields(json))),
+      type: "application/json",
+    };
+  if (form === undefined) return { body };
+  const fields = new URLSearchParams();
+  for (const [name, value] of await fillFields(form)) fields.append(name, String(value));
+  return { body: fields.toString(), type: "application/x-www-form-urlencoded" };
 }
 
 /**
  * Trimmed, since files and pasted values end with a line break, and may begin with a byte order
  * mark.
  */
-async function readSource(
+export async function readSource(
   from: Source,
   { kube, shell }: Sources,
   signal: AbortSignal,
@@ -147,7 +191,11 @@ export function describeFailure(
   if (code === SAMPLE.dns)
     return say`${label}: the host name could not be resolved (${detail || say`timed out`})`;
   if (code === SAMPLE.wrongBody) return say`${label} returned a page without the expected text`;
-  if (code >= SAMPLE.otherStatus)
-    return say`${label} returned ${detail} instead of ${String(request.status ?? "200–399")}`;
-  return `${label}: ${detail}`;
+  if (code === SAMPLE.loggedOut) return say`${label} returned ${detail}, as if it had no login`;
+  if (code < SAMPLE.otherStatus) return `${label}: ${detail}`;
+  const { status, redirectsTo } = request;
+  if (typeof redirectsTo === "string")
+    return say`${label} returned ${detail}, but not the expected redirect to ${redirectsTo}`;
+  const expected = status ?? (redirectsTo === null ? "200–299" : "200–399");
+  return say`${label} returned ${detail} instead of ${String(expected)}`;
 }

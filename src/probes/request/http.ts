@@ -110,13 +110,14 @@ function exchange(
   agent: http.Agent | false,
   attempt: Attempt,
 ): http.ClientRequest {
-  const { method, headers, body, status, expectText } = request;
+  const { method, body, expectText } = request;
+  const headers = { ...request.headers, ...attempt.sessionHeaders?.() };
   const settings = { method, headers, agent, ...attempt.source(), ...tlsOptions(request, url) };
   const call = (url.protocol === "https:" ? https : http).request(url, settings, (response) => {
     attempt.onResponse?.(response);
     const { statusCode: given = 0 } = response;
     response.on("error", (error) => fail(attempt, error)).resume();
-    if (status === null ? given < 200 || given >= 400 : given !== status)
+    if (!isExpected(request, given, response.headers.location))
       return attempt.settle(statusCode(given), String(given));
     let [tail, bytes, hasText] = [Buffer.alloc(0), 0, expectText === undefined];
     const judge = (): void => attempt.settle(hasText ? SAMPLE.ok : SAMPLE.wrongBody, String(given));
@@ -137,4 +138,20 @@ function exchange(
     return isEndless && hasText ? cutShort() : undefined;
   });
   return call.end(body);
+}
+
+function isExpected(
+  { url, status, redirectsTo }: Request,
+  given: number,
+  location: string | undefined,
+): boolean {
+  if (status === null ? given < 200 || given >= 400 : given !== status) return false;
+  if (redirectsTo === undefined) return true;
+  const isRedirect = given >= 300 && given < 400;
+  if (redirectsTo === null) return !isRedirect;
+  if (!isRedirect || location === undefined || !URL.canParse(location, url)) return false;
+  const { pathname } = new URL(location, url);
+  return redirectsTo.endsWith("*")
+    ? pathname.startsWith(redirectsTo.slice(0, -1))
+    : pathname === redirectsTo;
 }

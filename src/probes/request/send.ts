@@ -13,7 +13,7 @@ export interface Sender {
   readonly close: () => void;
 }
 
-interface SenderOptions {
+export interface SenderOptions {
   readonly lookup?: LookupFunction | undefined;
   /** Picks a new connection's source port instead of the kernel. */
   readonly nextPort?: (() => number) | undefined;
@@ -22,6 +22,7 @@ interface SenderOptions {
    */
   readonly connections?: number;
   readonly onResponse?: Attempt["onResponse"];
+  readonly sessionHeaders?: Attempt["sessionHeaders"];
 }
 
 /** With `mixed`, one request in this many uses a kept connection. */
@@ -59,7 +60,8 @@ export function openSender(
 
 /** A greeting belongs to the start of a connection, so it never keeps one. */
 function keepConnection(request: Request, url: URL): KeptConnection | null {
-  if (request.connection === "new") return null;
+  // A kept connection that closes leaves open whether the server took the request, and repeats it.
+  if (request.connection === "new" || request.isWrite === true) return null;
   if (url.protocol.startsWith("grpc")) return poolGrpc(request, url);
   if (!url.protocol.startsWith("http")) return null;
   return request.connection === "kept" ? keepHttp(request, url) : poolHttp(request, url);
@@ -67,7 +69,7 @@ function keepConnection(request: Request, url: URL): KeptConnection | null {
 
 function beginAttempt(
   deadlineMs: number,
-  { lookup: resolve = systemLookup, nextPort, onResponse }: SenderOptions,
+  { lookup: resolve = systemLookup, nextPort, onResponse, sessionHeaders }: SenderOptions,
   sendAgain: (attempt: Attempt) => void,
   answer: (answer: Answer) => void,
 ): Attempt {
@@ -88,6 +90,7 @@ function beginAttempt(
   const attempt: Attempt = {
     source: () => ({ lookup, ...(nextPort && { localPort: nextPort() }) }),
     onResponse,
+    sessionHeaders,
     isSettled: () => isSettled,
     release: () => undefined,
     settle: (code, detail = "", more = {}) => {

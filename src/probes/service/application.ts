@@ -3,7 +3,9 @@ import type { Fragility } from "../../core/application/fragile.ts";
 import { choosePort, clientPorts, findScheme } from "../../core/application/ports.ts";
 import type { Role } from "../../core/application/roles.ts";
 import { matchesEntry } from "../../core/application/selection.ts";
+import type { TeamRequests } from "../../core/application/team-requests.ts";
 import { type Autoscaler, readTraits } from "../../core/application/traits.ts";
+import type { ByWorkload } from "../../core/application/workload-settings.ts";
 import type { WorkloadTraits } from "../../core/application/workload-traits.ts";
 import {
   type AppWorkload,
@@ -54,7 +56,13 @@ export interface ApplicationRequests {
 }
 
 /** A feature's choice of requests for a probe with `others`. */
-export type RequestFinder = typeof findApplicationRequests;
+export type RequestFinder = (
+  kube: Pick<KubeClient, "list">,
+  selected: string,
+  params: ServiceParams,
+  signal: AbortSignal,
+  listed?: ByWorkload<TeamRequests>,
+) => Promise<ApplicationRequests>;
 
 export async function findApplicationRequests(
   kube: Pick<KubeClient, "list">,

@@ -2,6 +2,8 @@
 // page or a bare connection, which have no side effects, and offers the front page.
 
 import { clientPorts, tcpPorts } from "../../core/application/ports.ts";
+import type { TeamRequests } from "../../core/application/team-requests.ts";
+import type { ByWorkload } from "../../core/application/workload-settings.ts";
 import { createError, type FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { labelsText, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
@@ -58,6 +60,7 @@ export async function findDestinations(
   params: ServiceParams,
   hit: ReadonlySet<string>,
   signal: AbortSignal,
+  listed?: ByWorkload<TeamRequests>,
 ): Promise<Destinations> {
   if (params.url !== "")
     return {
@@ -66,9 +69,9 @@ export async function findDestinations(
       objections: [],
     };
   if (params.workloads !== undefined) {
-    const [findRequests = findApplicationRequests] =
-      params.others === true ? featureRequestFinders : [];
-    const found = await findRequests(kube, params.workloads, params, signal);
+    const [findRequests] = params.others === true ? featureRequestFinders : [];
+    const found = await (findRequests?.(kube, params.workloads, params, signal, listed) ??
+      findApplicationRequests(kube, params.workloads, params, signal));
     return { ...found, unasked: [], objections: [] };
   }
   const pageSetting = PAGE_SETTINGS.find((name) => params[name] !== undefined);

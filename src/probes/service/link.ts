@@ -22,6 +22,7 @@ const REPLY_WITHIN_MS = 5000;
 /** A crowd grows until its first request ends, and then waits for its last. */
 function workMs(question: Question): number {
   if (question.op === "crowd") return 2 * question.deadlineMs;
+  if (question.op === "login") return question.login.deadlineMs;
   return question.op === "try" ? question.deadlineMs : 0;
 }
 

@@ -13,6 +13,7 @@ import { awaitPod, createPod, type Place, type PodRequest } from "./pod.ts";
 import { AGENT_PORT, type AgentPod } from "./protocol.ts";
 import type { Destination } from "./requests.ts";
 import { buildCandidates, type Failing, tryDestination } from "./try-destination.ts";
+import { buildTeamCandidates, tryTeamRequests } from "./try-team-requests.ts";
 import { describeWorkingProbe, type WorkingProbe } from "./working-probe.ts";
 
 /** Starts a pod, or returns one that already runs and has no jobs. */
@@ -46,8 +47,11 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
   const { probe, destinations, places, kube, shell, runId, silenceMs } = placing;
   const params = serviceParams.parse(probe.params);
   const candidates = await Promise.all(
-    destinations.map((each) => buildCandidates(each, { kube, shell }, signal)),
+    destinations
+      .filter(({ settings }) => settings.team === undefined)
+      .map((each) => buildCandidates(each, { kube, shell }, signal)),
   );
+  const byWorkload = await buildTeamCandidates(destinations, { kube, shell }, signal);
   using forwarder = openForwarder(placing.connection, kube);
   const linkTo = (pod: AgentPod): AgentLink =>
     openLink((within) => forwarder.dialPod(pod.namespace, pod.name, AGENT_PORT, within), pod.token);
@@ -71,9 +75,10 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
         signal,
       );
       const trying = { ...placing, openLink: () => linkTo(pod), isMeshed: isMeshed(running) };
-      const tried = await Promise.all(
-        candidates.map((each) => tryDestination(each, trying, signal)),
-      );
+      const tried = await Promise.all([
+        ...candidates.map((each) => tryDestination(each, trying, signal)),
+        ...byWorkload.map((own) => tryTeamRequests(own, trying, signal)),
+      ]);
       const node = running.spec?.nodeName ?? "";
       failing.push(...tried.flat().filter((each) => "why" in each));
       for (const chosen of tried.flat().filter((each) => "settings" in each)) {

@@ -1,7 +1,7 @@
 // Messages between the runner and the probing pod, one JSON line each. Every question gets one
 // reply.
 import type { Sample } from "../../core/records/event.ts";
-import type { Answer, Request } from "../request/attempt.ts";
+import type { Answer, Login, Request } from "../request/attempt.ts";
 
 /** On the pod's loopback address, which only port forwarding reaches. */
 export const AGENT_PORT = 14_780;
@@ -11,6 +11,10 @@ export type Question =
   /** Hands the pod to another run: it ends and forgets all jobs. The reply has `isExpired`. */
   | { readonly op: "reset"; readonly silenceMs: number }
   | { readonly op: "try"; readonly request: Request; readonly deadlineMs: number }
+  /** Starts the session that later requests with this login use. The reply has `hasSession`. */
+  | { readonly op: "login"; readonly login: Login }
+  /** The reply has `secrets`. */
+  | { readonly op: "secrets" }
   /** Sends up to `count` requests at once, while the usual one still gets its answers. */
   | {
       readonly op: "crowd";
@@ -36,6 +40,10 @@ export interface Reply {
   /** The pod's monotonic clock. */
   readonly nowMs: number;
   readonly answer?: Answer;
+  /** The login's answer had its cookie or token. */
+  readonly hasSession?: boolean;
+  /** The cookies and tokens that logins handed out, so that the runner can mask them in logs. */
+  readonly secrets?: readonly string[];
   /** The time of a try, or of each success in a crowd. */
   readonly timesMs?: readonly number[];
   readonly shots?: readonly Sample[];

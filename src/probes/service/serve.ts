@@ -6,11 +6,11 @@ import type { Sample } from "../../core/records/event.ts";
 import { monoMs } from "../../util/clock.ts";
 import { runLoop } from "../loop.ts";
 import type { Answer, Request } from "../request/attempt.ts";
-import { openSender } from "../request/send.ts";
 import { type Due, openLoop } from "../sampler.ts";
 import { sendCrowd } from "./crowd.ts";
 import type { Question, Reply } from "./protocol.ts";
 import { serveLines } from "./serve-lines.ts";
+import { openSessions, type Sessions } from "./sessions.ts";
 
 export interface AgentOptions {
   readonly tokenDigest: string;
@@ -46,17 +46,23 @@ type Job = (from: number, stop: boolean) => Omit<Reply, "nowMs">;
 
 export function createAgent(options: AgentOptions): Server {
   const jobs = new Map<string, Job>();
+  const { lookup, nextPort } = options;
+  const sessions = openSessions((deadlineMs) => ({ lookup: lookup(deadlineMs), nextPort }));
   const answer = async (question: Question): Promise<Omit<Reply, "nowMs">> => {
     switch (question.op) {
       case "clock":
         return {};
       case "try": {
         const sentMs = monoMs();
-        return { answer: await sendOnce(question, options), timesMs: [monoMs() - sentMs] };
+        return { answer: await sendOnce(question, sessions), timesMs: [monoMs() - sentMs] };
       }
+      case "login":
+        return await sessions.logIn(question.login);
+      case "secrets":
+        return { secrets: sessions.listSecrets() };
       case "crowd": {
-        const slow = (): Promise<Answer> => sendOnce(question, options);
-        const quick = (): Promise<Answer> => sendOnce(question.usual, options);
+        const slow = (): Promise<Answer> => sendOnce(question, sessions);
+        const quick = (): Promise<Answer> => sendOnce(question.usual, sessions);
         return { timesMs: await sendCrowd(slow, quick, question.count) };
       }
       case "reset":
@@ -65,7 +71,7 @@ export function createAgent(options: AgentOptions): Server {
         options.onReset?.(question.silenceMs);
         return { isExpired: options.expiry?.aborted === true };
       case "start":
-        if (!jobs.has(question.id)) jobs.set(question.id, startJob(question, options));
+        if (!jobs.has(question.id)) jobs.set(question.id, startJob(question, sessions, options));
         return {};
       case "read":
         return jobs.get(question.id)?.(question.from, question.stop) ?? {};
@@ -79,23 +85,20 @@ export function createAgent(options: AgentOptions): Server {
 
 function sendOnce(
   { request, deadlineMs }: { readonly request: Request; readonly deadlineMs: number },
-  { lookup, nextPort }: AgentOptions,
+  sessions: Sessions,
 ): Promise<Answer> {
-  const sender = openSender(request, deadlineMs, { lookup: lookup(deadlineMs), nextPort });
+  const sender = sessions.openSender(request, deadlineMs, { renews: false });
   return sender.send().finally(sender.close);
 }
 
 function startJob(
   { request, deadlineMs, t0Ms, everyMs, maxDelayMs }: Extract<Question, { op: "start" }>,
+  sessions: Sessions,
   options: AgentOptions,
 ): Job {
   const { maxBuffered = MAX_BUFFERED } = options;
   const connections = Math.min(MAX_KEPT, Math.ceil(MAX_IDLE_MS / everyMs));
-  const sender = openSender(request, deadlineMs, {
-    lookup: options.lookup(deadlineMs),
-    nextPort: options.nextPort,
-    connections,
-  });
+  const sender = sessions.openSender(request, deadlineMs, { connections, renews: true });
   const sampler = openLoop([{ t0Ms, everyMs, maxDelayMs }], monoMs(), undefined, MAX_TICK_MS);
   const buffer: Sample[] = [];
   let [first, inFlight] = [0, 0];

@@ -39,7 +39,7 @@ interface Candidates {
   readonly usual: Candidates | undefined;
 }
 
-interface Trying {
+export interface Trying {
   readonly probe: ProbeSpec;
   readonly openLink: () => AgentLink;
   /** The probing pod has a sidecar. */

@@ -9,6 +9,7 @@ import type { Answer, Request } from "../request/attempt.ts";
 import { describeFailure } from "../request/build.ts";
 import type { RequestSettings } from "../request/fields.ts";
 import type { AgentLink } from "./link.ts";
+import type { Reply } from "./protocol.ts";
 
 /** Network policies and meshes take some seconds to learn of a new pod. */
 const MAX_TRIES = 12;
@@ -50,10 +51,9 @@ export async function tryOnce(
   deadlineMs: number,
   signal: AbortSignal,
 ): Promise<Answer & { readonly tookMs: number }> {
-  const { answer, timesMs } = await retryRead(
-    () => link.ask({ op: "try", request, deadlineMs }, signal),
-    signal,
-  );
+  const ask = (): Promise<Reply> => link.ask({ op: "try", request, deadlineMs }, signal);
+  // If only the pod's reply was lost, asking again would send the request twice.
+  const { answer, timesMs } = await (request.isWrite === true ? ask() : retryRead(ask, signal));
   if (answer === undefined)
     throw createError("CANARY_REFUSED", say`the connection to the pod ended early`);
   return { ...answer, tookMs: timesMs?.[0] ?? 0 };
@@ -104,7 +104,7 @@ export async function chooseRequest(
 }
 
 /** Waits for a server that can't be reached yet, or says that it is starting. */
-async function awaitAnswer(
+export async function awaitAnswer(
   link: Pick<AgentLink, "ask">,
   request: Request,
   deadlineMs: number,

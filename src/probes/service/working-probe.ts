@@ -35,7 +35,12 @@ export function describeWorkingProbe(
   { node, zone }: { readonly node: string; readonly zone: string | null },
 ): WorkingProbe {
   const { subject, workloads, route, isOnlooker = false } = destination;
-  const { slowPageMs, ...timing } = { ...pace };
+  const { team } = settings;
+  const { slowPageMs, ...timing } = {
+    ...(team && { everyMs: team.everyMs, deadlineMs: team.deadlineMs ?? probe.deadlineMs }),
+    ...pace,
+  };
+  const { pagePath, ...target } = readRequestTarget(settings);
   const slow = slowPageMs === undefined ? null : { slowPageMs };
   const id = [
     // Objectives bind probes by the part before the first "@".
@@ -50,7 +55,8 @@ export function describeWorkingProbe(
       probe: id,
       subject,
       request: describeRequest(settings),
-      ...readRequestTarget(settings),
+      ...target,
+      ...(team === undefined ? pagePath !== undefined && { pagePath } : { isListed: true }),
       ...(findExpectedRefusal(settings) !== undefined && { expectsRefusal: true }),
       connection: /^(http|grpc)/i.test(settings.url) ? (settings.connection ?? "new") : "new",
       node,

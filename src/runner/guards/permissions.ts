@@ -1,6 +1,8 @@
 // Kubernetes API permissions that a run needs beyond opening and reading its target, checked in one
 // pass before anything is touched.
 
+import { listSourcePermissions } from "../../core/application/request-fields.ts";
+import { listTeamSources } from "../../core/application/team-requests.ts";
 import { DELIVER_CONFIGMAPS } from "../../core/kube/canary/permissions.ts";
 import { confinePermissions } from "../../core/kube/confine.ts";
 import {
@@ -87,6 +89,7 @@ export function requiredPermissions(
     ...drills,
     ...assertions,
     ...measured,
+    ...by("the suite's requests", listSourcePermissions(listTeamSources(playbook.workloads))),
     ...by(EVERY_RUN, [...redundancy, CAUSES, SERVICES, ...(etcd ? CACHES : [])]),
   ];
   const resolved = [...all, ...by(EVERY_RUN, cleanupPermissions(all, canaries.namespace))].map(

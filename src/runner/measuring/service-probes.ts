@@ -41,6 +41,7 @@ import type { Adapters } from "../adapters.ts";
 import type { GuardFinding } from "../guards/finding.ts";
 import { refuse } from "../guards/guards.ts";
 import { missingPermissions } from "../guards/permissions.ts";
+import { describeTeamRequests, refuseWrites } from "./team-requests.ts";
 
 /** Added to the longest fault, during which the API may be down. */
 const SILENCE_MS = 120_000;
@@ -69,9 +70,13 @@ export async function previewServiceProbes(
     if (lacksKubernetes(context, probe)) continue;
     try {
       const { asked, isBesideVictim } = await planProbe(atSite(context, probe.site), probe, signal);
+      for (const text of describeTeamRequests(probe, asked))
+        findings.push({ guard: "requests", ok: true, ...recordReason("detail", text) });
+      const requests = asked
+        .filter(({ settings }) => settings.team === undefined)
+        .map(({ settings }) => describeRequest(settings));
       // Workloads without a Service are judged by their replicas.
-      if (asked.length === 0) continue;
-      const requests = asked.map(({ settings }) => describeRequest(settings));
+      if (requests.length === 0) continue;
       const image = probeImage(serviceParams.parse(probe.params));
       const interval = formatDuration(probe.everyMs);
       const sends = isBesideVictim
@@ -213,7 +218,10 @@ function isLimited({ placed }: WorkingProbe): boolean {
   return placed.isOnlooker !== true;
 }
 
-/** Routes and onlookers are extras, so their failures refuse no run. */
+/**
+ * Routes and onlookers are extras, so their failures refuse no run. A request that the team listed
+ * always does, since a pass without it would claim too much.
+ */
 function refuseFailing(
   asked: readonly Destination[],
   { working, failing }: Placement,
@@ -222,10 +230,13 @@ function refuseFailing(
   const needed = asked.filter(
     ({ route, isOnlooker }) => route === undefined && isOnlooker !== true,
   );
-  const reasons = failing
-    .filter(({ subject }) => needed.some((each) => each.subject === subject))
-    .map(({ why }) => why);
-  if (reasons.length > 0 && (mustAllWork || !working.some(isLimited)))
+  const listReasons = (some: readonly Destination[]): readonly Message[] =>
+    failing
+      .filter(({ subject }) => some.some((each) => each.subject === subject))
+      .map(({ why }) => why);
+  const ofTeam = listReasons(asked.filter(({ settings }) => settings.team !== undefined));
+  const reasons = ofTeam.length > 0 ? ofTeam : listReasons(needed);
+  if (reasons.length > 0 && (ofTeam.length > 0 || mustAllWork || !working.some(isLimited)))
     throw createError(
       "GUARD_REFUSED",
       say`requests already fail before any fault is injected: ${joinTexts(reasons.slice(0, 3), ";")}`,
@@ -275,7 +286,8 @@ async function readProbePlan(
     throw createError("NOTHING_PICKED", say`the probe is turned off (service: none)`);
   if (kube === null || !runsRealPods(target)) throw noPods();
   const hit = new Set(plan.steps.flatMap(({ victims }) => victims));
-  const destinations = await findDestinations(kube, params, hit, signal);
+  const destinations = await findDestinations(kube, params, hit, signal, playbook.workloads);
+  refuseWrites(destinations.asked, target);
   // The run's own check leaves optional probes out, so that roles from earlier versions keep
   // working.
   const missing = await missingPermissions(playbook, registry, target, signal);

@@ -17,8 +17,11 @@ import { choosePorts, chooseServiceRequest, speaksMysql } from "./service-reques
 export interface Choice {
   readonly subject: string;
   readonly backend: Backend;
-  /** A workload is not tested without its `main` requests. The others change no exit code. */
-  readonly kind: "main" | "route" | "extra";
+  /**
+   * A workload is not tested without its `main` requests. A run is refused without those that the
+   * team `listed`. The others change no exit code.
+   */
+  readonly kind: "main" | "listed" | "route" | "extra";
   readonly request: Destination | Message;
   /** The team named its page. */
   readonly isNamed?: boolean;

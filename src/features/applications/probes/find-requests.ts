@@ -6,7 +6,9 @@ import { findFragility } from "../../../core/application/fragile.ts";
 import { findRole, isSpared, type Role } from "../../../core/application/roles.ts";
 import { isStandIn, STAND_IN_LABEL } from "../../../core/application/stand-in.ts";
 import { runsKnownStore } from "../../../core/application/state-sign.ts";
+import type { TeamRequests } from "../../../core/application/team-requests.ts";
 import { type Autoscaler, readTraits } from "../../../core/application/traits.ts";
+import type { ByWorkload } from "../../../core/application/workload-settings.ts";
 import {
   type AppWorkload,
   listDeployedWorkloads,
@@ -29,6 +31,7 @@ import { readBackends } from "./backends.ts";
 import { type Choice, listChoices } from "./choices.ts";
 import { mayUseOthers } from "./may-use-others.ts";
 import { readRules } from "./routes/read-rules.ts";
+import { listTeamChoices, matchWorkloads } from "./team-choices.ts";
 import { withoutNodePreference } from "./without-node-preference.ts";
 
 const KINDS: readonly Choice["kind"][] = ["main", "route", "extra"];
@@ -42,6 +45,7 @@ export async function findRequests(
   selected: string,
   params: ServiceParams,
   signal: AbortSignal,
+  listed: ByWorkload<TeamRequests> = {},
 ): Promise<ApplicationRequests> {
   const { bystanders = "" } = params;
   const [workloads, { rules, forbidden }, budgets, autoscalers, standIns] = await Promise.all([
@@ -62,12 +66,21 @@ export async function findRequests(
       ? findRole({ workloads: selected, bystanders }, name)
       : "onlooker";
   const found = await readBackends(kube, workloads, signal);
-  const backends = (await withoutNodePreference(kube, found, params, signal)).filter((backend) =>
+  const reachable = await withoutNodePreference(kube, found, params, signal);
+  const backends = reachable.filter((backend) =>
     backend.workloads.some((name) => roleOf(name) !== "left-out"),
   );
   const isOnlooker = ({ backend }: Choice): boolean =>
     backend.workloads.map(roleOf).every(isSpared);
-  const choices = applyLimit(listChoices(backends, rules, params), isOnlooker, params);
+  const names = workloads.map(({ name }) => name);
+  const choices = [
+    ...applyLimit(listChoices(backends, rules, params), isOnlooker, params),
+    ...listTeamChoices(
+      matchWorkloads(listed, names).filter(({ workload }) => roleOf(workload) !== "left-out"),
+      reachable,
+      params,
+    ),
+  ];
   const asked = choices.flatMap((choice) =>
     "subject" in choice.request
       ? [{ ...choice.request, ...(isOnlooker(choice) && { isOnlooker: true }) }]
