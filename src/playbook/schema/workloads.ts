@@ -59,6 +59,10 @@ const workload = z
   .refine(({ downFor, failedRequests }) => downFor === undefined || failedRequests === undefined, {
     path: ["failedRequests"],
     error: "set either downFor or failedRequests, not both",
+  })
+  .refine(({ login, requests }) => login === undefined || requests !== undefined, {
+    path: ["login"],
+    error: "a login needs requests that use it",
   });
 
 export const workloadsField = z.record(workloadName, workload);
