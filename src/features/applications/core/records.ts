@@ -123,6 +123,7 @@ export type CauseId =
   | "unschedulable"
   | "migration-breaks-old"
   | "secret-changed"
+  | "session-lost"
   | "no-way-back"
   | "service-switched"
   | "port-removed"

@@ -15,6 +15,7 @@ import {
 } from "./causes/failed-requests.ts";
 import type { Course, Failure } from "./causes/failure.ts";
 import { explainHandover } from "./causes/handover.ts";
+import { explainLostSession } from "./causes/lost-session.ts";
 import { listObservations } from "./causes/observations.ts";
 import { explainByOthers, explainRoutes } from "./causes/other-workloads.ts";
 import { explainLostQuorum, explainOutage } from "./causes/outages.ts";
@@ -68,7 +69,8 @@ export function explainFailure(
 }
 
 function listCauses(failure: Failure): readonly Cause[] {
-  const routes = explainRoutes(failure);
+  const session = explainLostSession(failure);
+  const routes = explainRoutes({ ...failure, requests: session.rest });
   const own = { ...failure, requests: routes.rest };
   return [
     // A store without its quorum fails its probes too, so this comes first.
@@ -76,6 +78,7 @@ function listCauses(failure: Failure): readonly Cause[] {
     ...explainCrashes(own),
     ...explainOutage(own),
     ...explainHandover(own),
+    ...session.causes,
     ...routes.causes,
     ...explainByOthers(own),
   ];

@@ -23,6 +23,7 @@ const ERRORS: Readonly<Record<number, Text>> = {
   [SAMPLE.tls]: "TLS",
   [SAMPLE.status4xx]: "HTTP 4xx",
   [SAMPLE.status429]: "HTTP 429",
+  [SAMPLE.loggedOut]: say`logged out`,
   [SAMPLE.status5xx]: "HTTP 5xx",
   [SAMPLE.status502]: "HTTP 502",
   [SAMPLE.status503]: "HTTP 503",
