@@ -3,6 +3,7 @@
 
 import type { ObserveRun } from "../../../runner/run/observer.ts";
 import { observeFailures } from "../runner/diagnosis/observe-failures.ts";
+import { maskTeamSecrets } from "../runner/mask-team-secrets.ts";
 import { observeSurroundings } from "../runner/observe-surroundings.ts";
 import { observeTeamChecks } from "../runner/observe-team-checks.ts";
 import { observeWatched } from "../runner/observe-watched.ts";
@@ -14,7 +15,7 @@ export const runObservers: readonly ObserveRun[] = [
   observeRelease,
   observeReplicas,
   observeWatched,
-  observeFailures,
+  maskTeamSecrets(observeFailures),
   observeStores,
   (options) =>
     observeSurroundings(options, async (...args) =>
