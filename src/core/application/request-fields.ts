@@ -20,27 +20,23 @@ export type Source = z.output<typeof source>;
 /** The fields that may hold secrets. `forms` describes the sources that `from` accepts. */
 export function createCredentialFields<T extends Source>(from: z.ZodType<T>, forms: string) {
   return {
-  headers: z
-    .record(
-      z.string().regex(/^[\w-]+$/),
-      z.union([z.string(), from], { error: `write a string, or ${forms}` }),
-    )
-    .optional()
-    .describe(
-      `Request headers by name. Each value is a string, or ${forms}. They are never written to the journal.`,
-    ),
-  bearerToken: from
-    .optional()
-    .describe(
-      `A bearer token for the Authorization header: ${forms}.`,
-    ),
-  basicAuth: z
-    .strictObject({
-      user: z.union([z.string(), from]).describe(`A string, or ${forms}.`),
-      password: from.describe(`${forms}.`),
-    })
-    .optional()
-    .describe("The user and password for HTTP basic authentication."),
+    headers: z
+      .record(
+        z.string().regex(/^[\w-]+$/),
+        z.union([z.string(), from], { error: `write a string, or ${forms}` }),
+      )
+      .optional()
+      .describe(
+        `Request headers by name. Each value is a string, or ${forms}. They are never written to the journal.`,
+      ),
+    bearerToken: from.optional().describe(`A bearer token for the Authorization header: ${forms}.`),
+    basicAuth: z
+      .strictObject({
+        user: z.union([z.string(), from]).describe(`A string, or ${forms}.`),
+        password: from.describe(`${forms}.`),
+      })
+      .optional()
+      .describe("The user and password for HTTP basic authentication."),
   };
 }
 

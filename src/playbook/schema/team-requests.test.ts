@@ -4,7 +4,10 @@ import { readSuite } from "../suite.ts";
 
 function read(workload: string) {
   const head = "apiVersion: firedrill.dev/v1\nkind: Suite\nmetadata: { name: a, title: A }";
-  const suite = readSuite(`${head}\nspec: { playbooks: [a], workloads: { web: ${workload} } }`, "s");
+  const suite = readSuite(
+    `${head}\nspec: { playbooks: [a], workloads: { web: ${workload} } }`,
+    "s",
+  );
   if (suite === null) throw new Error("not a suite");
   return "problems" in suite
     ? { problems: suite.problems.map(({ message }) => message) }

@@ -17,7 +17,7 @@ const READ = { usualMs: 200, minMs: 50 };
 const WRITE = { usualMs: 1000, minMs: 250 };
 /** A rarer request could miss a whole drill. */
 const MAX_EVERY_MS = 5000;
-const READING_METHODS: readonly string[] = ["GET", "HEAD", "OPTIONS"];
+const READING_METHODS: ReadonlySet<string> = new Set(["GET", "HEAD", "OPTIONS"]);
 
 const SOURCE = "{ env: NAME } or { secret: NAMESPACE/NAME, key: KEY }";
 const source = z.union([envSource, secretSource], { error: `write ${SOURCE}` });
@@ -118,7 +118,7 @@ function toRequest(written: z.output<typeof writtenRequest>): TeamRequest {
   const { writes, every, timeout, ...call } = written;
   const hasBody = (call.body ?? call.form ?? call.json) !== undefined;
   const method = call.method ?? (hasBody ? "POST" : "GET");
-  const isWrite = writes ?? !READING_METHODS.includes(method);
+  const isWrite = writes ?? !READING_METHODS.has(method);
   const everyMs = every ?? (isWrite ? WRITE : READ).usualMs;
   return { ...call, method, isWrite, everyMs, timeoutMs: timeout };
 }
@@ -129,7 +129,7 @@ function listRequestMistakes(written: z.output<typeof writtenRequest>): readonly
   const { minMs } = isWrite ? WRITE : READ;
   if (everyMs < minMs || everyMs > MAX_EVERY_MS)
     mistakes.push([["every"], `this request can be sent every ${minMs}ms to 5s`]);
-  if (!isWrite && method !== "POST" && !READING_METHODS.includes(method))
+  if (!isWrite && method !== "POST" && !READING_METHODS.has(method))
     mistakes.push([["writes"], `a ${method} request always counts as a write`]);
   if (isRedirect(status) && redirectsTo === undefined)
     mistakes.push([["status"], "a redirect may lead to a login page; add redirectsTo: /PATH"]);

@@ -6,11 +6,9 @@ import { duration } from "../../core/fields.ts";
 import { span, text } from "./fields.ts";
 import { teamRequestFields } from "./team-requests.ts";
 
-const workloadName = z
-  .string()
-  .regex(/^(?!all$)(?:[a-z0-9][a-z0-9-]*\/)?[a-z0-9][a-z0-9.-]*$/, {
-    error: "name one workload, as NAME or NAMESPACE/NAME",
-  });
+const workloadName = z.string().regex(/^(?!all$)(?:[a-z0-9][a-z0-9-]*\/)?[a-z0-9][a-z0-9.-]*$/, {
+  error: "name one workload, as NAME or NAMESPACE/NAME",
+});
 
 const knownFailure = z
   .strictObject({
@@ -29,23 +27,30 @@ const knownFailure = z
       .regex(/^(?!WHY$)\s*\S/, { error: "give your own reason for accepting it" })
       .meta({ description: "Why the team can live with it, or where the fix is tracked." }),
   })
-  .refine(({ downFor, failedRequests }) => (downFor === undefined) !== (failedRequests === undefined), {
-    error: "a known failure needs one bound: either downFor or failedRequests",
-  });
+  .refine(
+    ({ downFor, failedRequests }) => (downFor === undefined) !== (failedRequests === undefined),
+    {
+      error: "a known failure needs one bound: either downFor or failedRequests",
+    },
+  );
 
 const workload = z
   .strictObject({
-    downFor: span().optional().meta({
-      description: "How long it may be down. It replaces each drill's limit on its requests.",
-      examples: ["60s"],
-    }),
+    downFor: span()
+      .optional()
+      .meta({
+        description: "How long it may be down. It replaces each drill's limit on its requests.",
+        examples: ["60s"],
+      }),
     failedRequests: z.int().min(0).optional().meta({
       description: "How many requests to one of its Services may fail. Use it instead of downFor.",
     }),
-    rpo: duration().optional().meta({
-      description: "For a store: the time span of writes that it may lose.",
-      examples: ["0s"],
-    }),
+    rpo: duration()
+      .optional()
+      .meta({
+        description: "For a store: the time span of writes that it may lose.",
+        examples: ["0s"],
+      }),
     dependsOn: z.array(workloadName).min(1).optional().meta({
       description:
         "The workloads that it needs. Its requests may fail while one of them is down within its own downFor.",

@@ -25,7 +25,10 @@ import { buildTeamCandidates, tryTeamRequests } from "./try-team-requests.ts";
 const { signal } = new AbortController();
 const PATIENTLY = { timeout: 60_000 };
 const PASSWORD = 'a&b=c +%"\\é';
-const SOURCES = { kube: null, shell: { env: { RIGHT: PASSWORD, WRONG: "nope" } } } as unknown as Sources;
+const SOURCES = {
+  kube: null,
+  shell: { env: { RIGHT: PASSWORD, WRONG: "nope" } },
+} as unknown as Sources;
 const probe = { id: "customers", type: "service", everyMs: 50, deadlineMs: 20_000, params: {} };
 
 type Call = Partial<RequestSettings> & { readonly url: string };

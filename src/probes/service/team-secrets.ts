@@ -54,7 +54,10 @@ export async function readSessionSecrets(
   const all: string[] = [];
   for (const { namespace, name, token } of pods) {
     using forwarder = openForwarder(connection, kube);
-    using link = openLink((within) => forwarder.dialPod(namespace, name, AGENT_PORT, within), token);
+    using link = openLink(
+      (within) => forwarder.dialPod(namespace, name, AGENT_PORT, within),
+      token,
+    );
     const { secrets = [] } = await link.ask({ op: "secrets" }, signal);
     all.push(...secrets.filter(({ length }) => length >= MIN_SESSION_LENGTH));
   }

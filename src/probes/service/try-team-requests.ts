@@ -122,10 +122,19 @@ async function tryCandidate(
     (await findUnsteady(link, candidate, deadlineMs, signal));
   if (why !== null) return { subject, why };
   if (request.login === undefined) return { destination, settings, isPublic: true };
-  const { code, detail } = await tryOnce(link, { ...request, login: undefined }, deadlineMs, signal);
+  const { code, detail } = await tryOnce(
+    link,
+    { ...request, login: undefined },
+    deadlineMs,
+    signal,
+  );
   if (code !== SAMPLE.ok) {
     const loggedOut = { code, detail };
-    return { destination, settings: { ...settings, team: { ...team, loggedOut } }, isPublic: false };
+    return {
+      destination,
+      settings: { ...settings, team: { ...team, loggedOut } },
+      isPublic: false,
+    };
   }
   const label = describeRequest(request);
   if (typeof request.redirectsTo === "string")
@@ -149,7 +158,7 @@ async function findUnsteady(
   signal: AbortSignal,
 ): Promise<Message | null> {
   const needed = team.isWrite ? WRITES_IN_A_ROW : READS_IN_A_ROW;
-  for (let [successes, failures] = [0, 0]; successes < needed; ) {
+  for (let [successes, failures] = [0, 0]; successes < needed;) {
     const answer = await tryOnce(link, request, deadlineMs, signal);
     if (answer.code === SAMPLE.ok) successes += 1;
     else if (team.isWrite || isTurnedAway(answer) || ++failures === MAX_TRIES) {
@@ -164,9 +173,14 @@ async function findUnsteady(
   return null;
 }
 
-function advise({ login, isWrite }: Request, { code, detail }: Answer, hasWorked: boolean): Message {
+function advise(
+  { login, isWrite }: Request,
+  { code, detail }: Answer,
+  hasWorked: boolean,
+): Message {
   if (code === SAMPLE.deadline) return say`if it needs longer, raise its "timeout"`;
-  const isDenied = code === SAMPLE.loggedOut || code === SAMPLE.wrongBody || /^(?:3|40[13])/.test(detail);
+  const isDenied =
+    code === SAMPLE.loggedOut || code === SAMPLE.wrongBody || /^(?:3|40[13])/.test(detail);
   if (hasWorked && isDenied && login !== undefined)
     return say`it had just worked, so some pods may not know the session; keep sessions in a store that all pods share`;
   if (hasWorked && isWrite === true)

@@ -171,8 +171,20 @@ function toSettings(call: TeamCall, { backend, port }: Endpoint, params: Service
   const { ca, clientCertificate } = params;
   return {
     url: `${findScheme(port, pods[0]) ?? "http"}://${address(service, port, pods)}${call.path}`,
-    method, host, headers, bearerToken, basicAuth, body, form, json, status, expectText, redirectsTo,
-    ca, clientCertificate, insecure: ca === undefined,
+    method,
+    host,
+    headers,
+    bearerToken,
+    basicAuth,
+    body,
+    form,
+    json,
+    status,
+    expectText,
+    redirectsTo,
+    ca,
+    clientCertificate,
+    insecure: ca === undefined,
   };
 }
 

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { drill, listEvents } from "../../../../test/simulator/drill.ts";
 import { loadShipped, registry } from "../../../../test/simulator/playbooks.ts";
+import { startModelProbes } from "../../../../test/simulator/probes.ts";
 import { modelAdapters, type Scenario } from "../../../../test/simulator/simulate.ts";
 import { formatAccess, mergeAccesses } from "../../../core/kube/permission.ts";
 import type { Playbook } from "../../../core/playbook.ts";
@@ -42,31 +43,37 @@ function failWrites(code: SampleCode, fails: (n: number) => boolean): Scenario {
             row,
             samples.map(([n, was, ms]) => [n, row === writer && fails(n) ? code : was, ms]),
           );
-        return own.startProbes?.(setup, { ...events, onSamples }, signal) ?? Promise.reject();
+        return startModelProbes(world, setup, { ...events, onSamples }, signal);
       };
       return { adapters: { ...own, startProbes } };
     },
   };
 }
 
-test.each([RESTART, "application/pod-crash", "application/worker-loss", "application/worker-drain"])(
-  "%s passes with a read and a write, and journals neither's content",
-  async (name) => {
-    const ended = await run(name, WEB);
-    expect(ended.outcome, ended.summary).toBe("passed");
-    expect(ended.row?.requests.slice(1)).toEqual([
-      "GET http://web.demo.svc/orders",
-      "POST http://web.demo.svc/orders",
-    ]);
-    const rows = listEvents(ended, "probes.started").flatMap((each) => each.rows);
-    const listed = rows.filter(({ probe }) => probe.includes("/orders"));
-    expect(listed.map(({ everyMs }) => everyMs)).toEqual([200, 1000]);
-    expect(JSON.stringify(ended.events)).not.toContain("hush");
-  },
-);
+test.each([
+  RESTART,
+  "application/pod-crash",
+  "application/worker-loss",
+  "application/worker-drain",
+])("%s passes with a read and a write, and journals neither's content", async (name) => {
+  const ended = await run(name, WEB);
+  expect(ended.outcome, ended.summary).toBe("passed");
+  expect(ended.row?.requests.slice(1)).toEqual([
+    "GET http://web.demo.svc/orders",
+    "POST http://web.demo.svc/orders",
+  ]);
+  const rows = listEvents(ended, "probes.started").flatMap((each) => each.rows);
+  const listed = rows.filter(({ probe }) => probe.includes("/orders"));
+  expect(listed.map(({ everyMs }) => everyMs)).toEqual([200, 1000]);
+  expect(JSON.stringify(ended.events)).not.toContain("hush");
+});
 
 test("one failed write fails the workload, although its front page answers", async () => {
-  const ended = await run(RESTART, WEB, failWrites(SAMPLE.status5xx, (n) => n === 4));
+  const ended = await run(
+    RESTART,
+    WEB,
+    failWrites(SAMPLE.status5xx, (n) => n === 4),
+  );
   expect([ended.outcome, ended.row?.verdict]).toEqual(["failed", "missed"]);
   expect(ended.summary).toContain("demo/web (POST /orders)");
 });
@@ -114,7 +121,11 @@ test.each<[string, object, Scenario]>([
 
 test("a login and reads are allowed on a real cluster", async () => {
   const scenario = { environment: "staging", isApproved: true } as const;
-  const ended = await run("own-cluster/pod-eviction", { web: { login, requests: [READ] } }, scenario);
+  const ended = await run(
+    "own-cluster/pod-eviction",
+    { web: { login, requests: [READ] } },
+    scenario,
+  );
   expect(ended.outcome, ended.summary).toBe("passed");
 });
 
