@@ -2,6 +2,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { TokenRule } from "../../core/application/team-requests.ts";
 import { SAMPLE } from "../../core/probe.ts";
+import { wallNow } from "../../util/clock.ts";
 import type { Answer, Login, Request } from "./attempt.ts";
 import { openSender, type SenderOptions } from "./send.ts";
 
@@ -74,7 +75,7 @@ function readCookies(lines: readonly string[]): ReadonlyMap<string, string> {
 function isExpired(line: string): boolean {
   const [, maxAge] = /;\s*max-age=(-?\d+)/i.exec(line) ?? [];
   if (maxAge !== undefined) return Number(maxAge) <= 0;
-  return Date.parse(/;\s*expires=([^;]+)/i.exec(line)?.[1] ?? "") <= Date.now();
+  return Date.parse(/;\s*expires=([^;]+)/i.exec(line)?.[1] ?? "") <= wallNow().getTime();
 }
 
 function readField(body: string, path: string): unknown {
