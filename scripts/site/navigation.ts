@@ -56,6 +56,7 @@ export const NAVIGATION: Navigation = {
     Targets: "docs/reference/targets.md",
     "Images, stand-ins and the seal": "docs/reference/deploying.md",
     "Limits for single workloads": "docs/reference/limits.md",
+    "Your own requests": "docs/reference/requests.md",
     "Readiness checks": "docs/reference/checks.md",
     Errors: "docs/reference/errors.md",
     "Errors and secrets in reports": "docs/reference/evidence.md",

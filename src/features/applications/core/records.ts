@@ -126,6 +126,7 @@ export type CauseId =
   | "unschedulable"
   | "migration-breaks-old"
   | "secret-changed"
+  | "session-lost"
   | "no-way-back"
   | "service-switched"
   | "port-removed"
