@@ -27,6 +27,10 @@ export interface ReleaseChanged {
   readonly tookMs: number;
   /** Names the field, hook or pod. Absent if it is done. */
   readonly problem?: Message;
+  /** A sentence with the database's error in the failed pod's log. From 0.7 on. */
+  readonly sqlError?: Message;
+  /** What was still unready at the time limit, and how to wait less. From 0.7 on. */
+  readonly waited?: Message;
   /** Whether it was rejected for a field that no update may change. Absent up to 0.6. */
   readonly isImmutable?: boolean;
   /** It is stuck only because no node took a pod, which a larger cluster might have. */

@@ -11,13 +11,14 @@ import { say, type Text } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { isCustomResource, listContainers, type ManifestObject } from "./documents.ts";
+import { watchFailures } from "./failures/watch-failures.ts";
 import { isSameImage } from "./image-name.ts";
 import { installSource, reserveNamespaces } from "./install.ts";
 import type { Waiting } from "./readiness.ts";
 import type { Rendered } from "./render.ts";
 import { createMask, digestObjects, findManifestSecrets } from "./secrets.ts";
 import { describeStandIns } from "./stand-ins.ts";
-import { awaitReady, type WaitContext } from "./wait.ts";
+import { awaitReady, explainFailedHook, type WaitContext } from "./wait.ts";
 
 const DEFAULT_WITHIN_MS = 180_000;
 /** Nothing tells when an operator has created all of its pods. */
@@ -44,6 +45,7 @@ export async function deploySources(
   const context = {
     ...given,
     withinMs: given.withinMs ?? DEFAULT_WITHIN_MS,
+    failures: await watchFailures(given.kube, signal),
     mask: (output: string) => createMask(secrets)(output),
   };
   const records: DeployedSource[] = [];
@@ -95,7 +97,8 @@ async function installWatched(
   const isHook = isAmong(hooks);
   const concerns = (each: Waiting): boolean =>
     isHook(each) && !earlier.has(each.object.metadata.uid);
-  const installing = installSource(source, context, within);
+  const explainHook = (stderr: string) => explainFailedHook(stderr, context, within);
+  const installing = installSource(source, { ...context, explainHook }, within);
   const watching = awaitReady(context, { concerns, quietMs: Infinity }, within);
   try {
     return await Promise.race([installing, watching.then(() => installing)]);

@@ -10,9 +10,12 @@ import {
 } from "../../../core/kube/objects.ts";
 import { listContainerStatuses } from "../../../core/kube/pod-status.ts";
 import { concat } from "../../../text/layout.ts";
-import { type Message, say, type Text } from "../../../text/say.ts";
+import { counted, type Message, say, type Text } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { compareText } from "../../../util/compare.ts";
+import { countFailedPods, isJob, keepsFailing } from "./failures/count-failures.ts";
+import { type ErrorLine, findErrorLine } from "./failures/error-line.ts";
+import { MAX_SAVED_LINES } from "./failures/failed-logs.ts";
 import { isLog } from "./is-log.ts";
 import type { SetUpProblem } from "./problems.ts";
 import { lastLines } from "./programs.ts";
@@ -34,6 +37,10 @@ export interface DiagnosisContext {
 export interface Diagnosis extends SetUpProblem {
   /** The cluster's own words among the details: events, and then log lines. */
   readonly output: readonly string[];
+  /** The line of a failed container's log that says why. Masked. */
+  readonly error?: ErrorLine | undefined;
+  /** The pod whose log is shown, if that was saved when it failed. */
+  readonly failedPod?: string;
 }
 
 /** Lines of the cluster under a title, or a title that says why there are none. */
@@ -48,22 +55,46 @@ export async function diagnose(
   signal: AbortSignal,
 ): Promise<Diagnosis> {
   const { pod, trouble } = waiting;
+  const saved = readSavedLog(waiting, context);
   const excerpts = await Promise.all([
     readEvents(pod ?? waiting.object, context, signal),
     ...(pod?.spec?.nodeName === undefined ? listClaims(pod) : []).map((claim) =>
       readEvents(claim, context, signal),
     ),
-    pod === undefined ? NOTHING : readLog(pod, trouble?.container, context, signal),
+    saved ?? (pod === undefined ? NOTHING : readLog(pod, trouble?.container, context, signal)),
   ]);
   const [message = ""] = lastLines(context.mask(trouble?.message ?? "").replaceAll("\n", " "), 1);
   return {
     ...describeTrouble(waiting, message),
     details: excerpts.flatMap(layOut),
     output: excerpts.flatMap(({ lines }) => lines),
+    ...(saved && { error: saved.error, failedPod: saved.failedPod }),
   };
 }
 
-function describeTrouble({ name, pod, trouble }: Waiting, message: string): SetUpProblem {
+/** Undefined unless failures are the object's trouble. A pod may crash once, and then stay unready. */
+function readSavedLog(
+  waiting: Waiting,
+  { mask }: DiagnosisContext,
+): (Excerpt & Required<Pick<Diagnosis, "error" | "failedPod">>) | undefined {
+  const { failedLog, trouble } = waiting;
+  const isFailing =
+    trouble === null
+      ? isJob(waiting) || keepsFailing(waiting)
+      : trouble.type === "crash" || trouble.type === "failed";
+  const lines = lastLines(mask(failedLog?.text ?? ""), MAX_SAVED_LINES);
+  if (failedLog === undefined || lines.length === 0 || !isFailing) return undefined;
+  return {
+    title: say`last log lines of container "${failedLog.container}":`,
+    lines: lines.slice(-MAX_LOG_LINES),
+    error: findErrorLine(lines),
+    failedPod: failedLog.pod,
+  };
+}
+
+function describeTrouble(waiting: Waiting, message: string): SetUpProblem {
+  const { name, object, pod, trouble } = waiting;
+  const failedPods = countFailedPods(waiting);
   const container = trouble?.container ?? "";
   switch (trouble?.type) {
     case "image":
@@ -93,7 +124,7 @@ function describeTrouble({ name, pod, trouble }: Waiting, message: string): SetU
       };
     case "failed":
       return {
-        what: say`Job ${name} failed: ${message}`,
+        what: pod === object ? say`pod ${name} failed` : say`Job ${name} failed: ${message}`,
         advice: say`fix the error in its log, or deploy the services that it depends on`,
       };
     case "degraded":
@@ -102,10 +133,15 @@ function describeTrouble({ name, pod, trouble }: Waiting, message: string): SetU
         advice: say`read the status of ${name}, and its operator's log`,
       };
     case undefined:
-      return {
-        what: say`${name} did not become ready`,
-        advice: say`fix the cause in its events or log; if it is only slow, raise --deploy-timeout`,
-      };
+      return failedPods > 0
+        ? {
+            what: say`${counted(failedPods, "pod")} of Job ${name} failed`,
+            advice: say`fix the error in its log, or deploy the services that it depends on`,
+          }
+        : {
+            what: say`${name} did not become ready`,
+            advice: say`fix the cause in its events or log; raise --deploy-timeout if it is only slow, or lower it to give up sooner`,
+          };
   }
 }
 

@@ -32,6 +32,8 @@ export interface InstallContext {
   readonly kubeconfig: string;
   readonly mask: Mask;
   readonly isOldRelease?: boolean;
+  /** helm's own error says only that a hook failed, and not why. */
+  readonly explainHook?: (stderr: string) => Promise<SetUpProblem | undefined>;
 }
 
 /** Returns the objects that it installed. Throws DEPLOY_FAILED if the cluster rejects one. */
@@ -43,7 +45,8 @@ export async function installSource(
   const attempt = async (call: () => Promise<ProgramOutput>): Promise<string> => {
     const output = await retryIfEarly(call, signal);
     if (output.ok) return output.stdout;
-    const problems = explainRejection(source, context.mask(output.stderr));
+    const hook = source.type === "chart" ? await context.explainHook?.(output.stderr) : undefined;
+    const problems = hook ? [hook] : explainRejection(source, context.mask(output.stderr));
     throw setUpError(
       "DEPLOY_FAILED",
       context.isOldRelease ? problems.map(blameOldRelease) : problems,

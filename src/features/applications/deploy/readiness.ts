@@ -8,7 +8,7 @@ import {
   isImageFailure,
 } from "../../../core/kube/containers/image-failure.ts";
 import { isBeingDeleted } from "../../../core/kube/deletion.ts";
-import type { Job } from "../../../core/kube/job-status.ts";
+import { findJobFailure, type Job } from "../../../core/kube/job-status.ts";
 import { selectorMatches } from "../../../core/kube/label-selector.ts";
 import {
   findCondition,
@@ -26,6 +26,7 @@ import {
 import { isRolledOut } from "../../../core/kube/rollout.ts";
 import { type FoundWorkload, readWorkloadStatus } from "../../../core/kube/workload-status.ts";
 import { compareText } from "../../../util/compare.ts";
+import type { ErrorLine } from "./failures/error-line.ts";
 
 export interface ClusterObjects {
   readonly workloads: readonly FoundWorkload[];
@@ -45,6 +46,16 @@ export interface Waiting {
   /** Its pod that shows best why; undefined if it has none. */
   readonly pod: Pod | undefined;
   readonly trouble: Trouble | null;
+  /** Only from a `FailureWatch`. */
+  readonly failedLog?: FailedLog;
+}
+
+/** The end of a failed container's log. It is not masked yet, so it must stay in memory. */
+export interface FailedLog {
+  readonly pod: string;
+  readonly container: string;
+  readonly text: string;
+  readonly error: ErrorLine["type"] | undefined;
 }
 
 /** The reason that a workload, Job or pod is stuck. */
@@ -126,8 +137,9 @@ function hasCondition(object: Job, type: string): boolean {
 
 function findOwnTrouble(object: Job): Trouble | null {
   const message = (type: string): string => findCondition(object, type)?.message ?? type;
-  if (hasCondition(object, "Failed"))
-    return { type: "failed", message: message("Failed"), isFinal: true };
+  const failure = findJobFailure(object);
+  if (failure !== undefined)
+    return { type: "failed", message: message(failure.type), isFinal: true };
   return hasCondition(object, "ReplicaFailure")
     ? { type: "creation", message: message("ReplicaFailure"), isFinal: false }
     : null;

@@ -12,9 +12,14 @@ import {
 import { retryRead } from "../../../core/patient-read.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { messageText, say, type Text } from "../../../text/say.ts";
+import { orUnknown } from "../../../util/attempt.ts";
 import { monoMs } from "../../../util/clock.ts";
+import { formatDuration } from "../../../util/duration.ts";
 import { pollAtLeastOnce } from "../../../util/poll.ts";
 import { type DiagnosisContext, diagnose } from "./diagnose.ts";
+import { keepsFailing } from "./failures/count-failures.ts";
+import { createReminder, describeWait } from "./failures/describe-wait.ts";
+import type { FailureWatch } from "./failures/watch-failures.ts";
 import { blameOldRelease, type SetUpProblem, setUpError } from "./problems.ts";
 import {
   type ClusterObjects,
@@ -23,6 +28,7 @@ import {
   listWaiting,
   type Waiting,
 } from "./readiness.ts";
+import { isOwnFault, trackHopeless } from "./release/hopeless.ts";
 import { isOnlyForTests } from "./test-hooks.ts";
 
 const POLL_MS = 500;
@@ -36,6 +42,7 @@ export interface WaitContext extends DiagnosisContext {
   /** The longest time in which no pod becomes ready. */
   readonly withinMs: number;
   readonly isOldRelease?: boolean;
+  readonly failures: FailureWatch;
   /** Finds problems outside the pods, once the deployment has failed. */
   readonly findCauses?: (() => Promise<readonly SetUpProblem[]>) | undefined;
   readonly onProgress: (what: Text) => void;
@@ -56,7 +63,8 @@ export async function awaitReady(
 ): Promise<ClusterObjects> {
   const since = { progress: monoMs(), moving: monoMs(), missing: monoMs() };
   const everReady = new Set<string | undefined>();
-  let announced = "";
+  const findLost = trackLost();
+  const announce = createAnnouncer(context);
   return pollAtLeastOnce(
     async () => {
       const leftMs = since.progress + context.withinMs - monoMs();
@@ -64,9 +72,10 @@ export async function awaitReady(
       const nowMs = monoMs();
       const known = everReady.size;
       for (const pod of objects.pods.filter(isReadyOrDone)) everReady.add(pod.metadata.uid);
-      const waiting = listWaiting(objects).filter(
-        (each) => concerns(each) && !isOnlyForTests(each.object),
-      );
+      const all = await inspectWaiting(objects, context, signal);
+      const waiting = all.filter(concerns);
+      const lost = findLost(all, objects).filter(concerns);
+      if (lost.length > 0) throw await explainWaiting(lost, objects, context, signal);
       if (waiting.length === 0 && nowMs - since.missing >= quietMs) return objects;
       if (waiting.length === 0 || everReady.size > known) since.progress = nowMs;
       if (waiting.length === 0) {
@@ -82,13 +91,74 @@ export async function awaitReady(
       const isHopeless = nowMs - since.moving > (isFinal ? FINAL_MS : STUCK_MS);
       if (isHopeless || nowMs - since.progress > context.withinMs)
         throw await explainWaiting(isHopeless ? stuck : waiting, objects, context, signal);
-      const line = say`waiting for ${abbreviateList(waiting.map(({ name }) => name))}`;
-      if (messageText(line) !== announced) context.onProgress(line);
-      announced = messageText(line);
+      announce(waiting, nowMs - since.progress);
       return undefined;
     },
     { everyMs: POLL_MS, signal },
   );
+}
+
+function inspectWaiting(
+  objects: ClusterObjects,
+  { failures }: WaitContext,
+  signal: AbortSignal,
+): Promise<readonly Waiting[]> {
+  const waiting = listWaiting(objects).filter(({ object }) => !isOnlyForTests(object));
+  return failures.inspect(waiting, objects.pods, signal);
+}
+
+/**
+ * Returns a function that picks what an upgrade would give up. Everything starts at once here, so a
+ * failure that another pod might cure gets one more try.
+ */
+function trackLost(): (all: readonly Waiting[], objects: ClusterObjects) => readonly Waiting[] {
+  const startedMs = monoMs();
+  const findHopeless = trackHopeless();
+  return (all, objects) => {
+    // A hook that failed in an earlier deployment would hide all others.
+    const open = all.filter(({ trouble }) => trouble?.isFinal !== true);
+    return findHopeless(open, objects, monoMs() - startedMs).filter(
+      (each) => isOwnFault(each) || keepsFailing(each, 1),
+    );
+  };
+}
+
+/** Returns a function that reports what is awaited when that changes, and why once it takes long. */
+function createAnnouncer({ onProgress, withinMs }: WaitContext) {
+  const isReminderDue = createReminder();
+  let announced = "";
+  return (waiting: readonly Waiting[], waitedMs: number): void => {
+    const line = say`waiting for ${abbreviateList(waiting.map(({ name }) => name))}`;
+    if (isReminderDue(waitedMs))
+      onProgress(
+        say`waiting for ${describeWait(waiting)}; the limit is ${formatDuration(withinMs)}, and --deploy-timeout DURATION shortens it`,
+      );
+    else if (messageText(line) !== announced) onProgress(line);
+    announced = messageText(line);
+  };
+}
+
+/** Explains helm's error by the log of the hook that it names. Undefined if it names none. */
+export async function explainFailedHook(
+  stderr: string,
+  context: WaitContext,
+  signal: AbortSignal,
+): Promise<SetUpProblem | undefined> {
+  // helm may notice the failure between two readings.
+  const objects = await orUnknown(readObjects(context.kube, signal));
+  if (objects !== null) await inspectWaiting(objects, context, signal);
+  const hook = context.failures.findFailedHook(stderr);
+  return hook && (await describeProblem(hook, context, signal));
+}
+
+/** Puts the error into the first line, because a stack trace may push it out of the last ones. */
+async function describeProblem(
+  waiting: Waiting,
+  context: WaitContext,
+  signal: AbortSignal,
+): Promise<SetUpProblem> {
+  const { what, error, ...rest } = await diagnose(waiting, context, signal);
+  return { ...rest, what: error === undefined ? what : say`${what}: ${error.line}` };
 }
 
 /** Reads the objects from which `listWaiting` decides. */
@@ -115,8 +185,11 @@ async function explainWaiting(
 ): Promise<Error> {
   const isSystem = ({ object }: Waiting): number =>
     Number(isSystemNamespace(object.metadata.namespace));
-  const shown = waiting.toSorted((a, b) => isSystem(a) - isSystem(b)).slice(0, MAX_DIAGNOSES);
-  const found = await Promise.all(shown.map((each) => diagnose(each, context, signal)));
+  const hasFailed = ({ failedLog }: Waiting): number => Number(failedLog !== undefined);
+  const shown = waiting
+    .toSorted((a, b) => isSystem(a) - isSystem(b) || hasFailed(b) - hasFailed(a))
+    .slice(0, MAX_DIAGNOSES);
+  const found = await Promise.all(shown.map((each) => describeProblem(each, context, signal)));
   const problems = [
     ...(context.isOldRelease ? found.map(blameOldRelease) : found),
     ...((await context.findCauses?.()) ?? []),

@@ -9,8 +9,11 @@ import { type Message, say } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import { sleep } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
+import { reportProgress } from "../../../../util/op-progress.ts";
 import { holdsWithin } from "../../../../util/poll.ts";
 import { OPERATOR_QUIET_MS } from "../deploy.ts";
+import { countFailedPods } from "../failures/count-failures.ts";
+import { createReminder, describeWait } from "../failures/describe-wait.ts";
 import { readOutputMask } from "../output-mask.ts";
 import { lastLines } from "../programs.ts";
 import type { ClusterObjects, Waiting } from "../readiness.ts";
@@ -24,7 +27,6 @@ import {
 } from "./changed-objects.ts";
 import { collectUids, compareWorkloads, listHeldBack, listRetemplated } from "./compare.ts";
 import { explainWaiting, summarizeRejection } from "./explain.ts";
-import { countFailedPods } from "./hopeless.ts";
 import { isHook, type Reading, type ReleaseWatch, watchRelease } from "./watch.ts";
 
 const POLL_MS = 250;
@@ -63,13 +65,21 @@ interface Change extends ChangeContext {
   readonly watch: ReleaseWatch;
   /** Knows the passwords that the change replaces, which a database may still accept. */
   readonly maskEarlier: Mask;
+  readonly isReminderDue: (waitedMs: number) => boolean;
   readonly signal: AbortSignal;
 }
 
 interface Ending
   extends Pick<
     ReleaseChanged,
-    "status" | "tookMs" | "problem" | "lacksRoom" | "isImmutable" | "isHalted"
+    | "status"
+    | "tookMs"
+    | "problem"
+    | "sqlError"
+    | "waited"
+    | "lacksRoom"
+    | "isImmutable"
+    | "isHalted"
   > {
   readonly objects: ClusterObjects;
   /** The last one, if the stage is done. */
@@ -89,7 +99,7 @@ export async function changeRelease(
 ): Promise<ReleaseChanged> {
   using watch = await watchRelease(context.kube, signal);
   const maskEarlier = await readOutputMask(context.kube, {}, [], signal);
-  const change = { ...context, op, watch, maskEarlier, signal };
+  const change = { ...context, op, watch, maskEarlier, isReminderDue: createReminder(), signal };
   let ending: Ending = { status: "done", tookMs: 0, objects: watch.before, stuck: [] };
   for (const stage of stages)
     if (ending.status === "done") ending = await runStage(stage, stage === stages.at(-1), change);
@@ -138,6 +148,7 @@ async function runStage(stage: Stage, isLast: boolean, change: Change): Promise<
       await Promise.race([ended, sleep(POLL_MS, signal)]);
       const reading = program.hasEnded ? null : await watch.read();
       if (reading === null || program.hasEnded) break;
+      remindOfWait(reading, change);
       if (reading.hopeless.length === 0 && watch.elapsedMs() <= op.timeoutMs) continue;
       const ending = await endStuck(reading, change);
       await failHooks(reading.objects, change);
@@ -168,6 +179,7 @@ async function awaitRollouts(
   let restarts = Infinity;
   for (;;) {
     const reading = await watch.read();
+    remindOfWait(reading, change);
     const { unfinished, objects } = reading;
     const nowMs = watch.elapsedMs();
     const arePodsReady = reading.waiting.length === 0 && reading.restarts <= restarts;
@@ -190,6 +202,14 @@ async function awaitRollouts(
     if (nowMs >= endMs) return { status: "done", tookMs: readyAtMs, objects, reading, stuck: [] };
     await sleep(POLL_MS, signal);
   }
+}
+
+/** Says what a change that takes long is waiting for, and how to wait less. */
+function remindOfWait({ waiting, hopeless }: Reading, { op, watch, isReminderDue }: Change): void {
+  if (waiting.length === 0 || hopeless.length > 0 || !isReminderDue(watch.elapsedMs())) return;
+  reportProgress(
+    say`waiting for ${describeWait(waiting)}; the limit is ${formatDuration(op.timeoutMs)}, and --set upgradeWithin=DURATION shortens it`,
+  );
 }
 
 /** The time since which a condition has held, or Infinity. */
@@ -236,29 +256,36 @@ async function endRejected(stderr: string, change: Change): Promise<Ending> {
   const { kube, watch, signal } = change;
   const tookMs = watch.elapsedMs();
   const [{ objects, waiting }, mask] = await Promise.all([watch.read(), readMask(change)]);
-  const hook = waiting.find((each) => isHook(each.object) && hasFailed(each));
-  const problem =
+  const hook =
+    waiting.find((each) => isHook(each.object) && hasFailed(each)) ?? watch.findFailedHook(stderr);
+  const explained =
     hook === undefined
-      ? say`${summarizeRejection(change.mask(stderr), mask)}`
+      ? { problem: say`${summarizeRejection(change.mask(stderr), mask)}` }
       : await explainWaiting(hook, { kube, mask }, signal);
   const isImmutable = hook === undefined && IMMUTABLE.test(stderr);
-  return { status: "rejected", tookMs, problem, isImmutable, objects, stuck: [] };
+  return { status: "rejected", tookMs, ...explained, isImmutable, objects, stuck: [] };
 }
 
 async function endStuck({ objects, waiting, hopeless }: Reading, change: Change): Promise<Ending> {
   const { op, kube, watch, signal } = change;
   const tookMs = watch.elapsedMs();
+  const limit = formatDuration(op.timeoutMs);
   const stuck = hopeless.length > 0 ? hopeless : waiting;
   const worst = stuck.toSorted((a, b) => rankCause(a) - rankCause(b))[0];
-  const cause =
+  const hooks = listNewHooks(objects, change).map(({ hook }) => objectName(hook));
+  const { problem: cause, ...explained } =
     worst === undefined
-      ? describeHooks(listNewHooks(objects, change).map(({ hook }) => objectName(hook)))
+      ? { problem: describeHooks(hooks) }
       : await explainWaiting(worst, { kube, mask: await readMask(change) }, signal);
   return {
     status: worst !== undefined && isHook(worst.object) && hasFailed(worst) ? "rejected" : "stuck",
     tookMs,
-    problem:
-      hopeless.length > 0 ? cause : say`at the limit of ${formatDuration(op.timeoutMs)}, ${cause}`,
+    ...explained,
+    problem: hopeless.length > 0 ? cause : say`at the limit of ${limit}, ${cause}`,
+    ...(hopeless.length === 0 &&
+      waiting.length > 0 && {
+        waited: say`Firedrill waited ${limit} for ${describeWait(waiting)}. To give up sooner, lower that limit with --set upgradeWithin=DURATION.`,
+      }),
     isImmutable: false,
     ...(worst !== undefined && lacksRoom(worst) && { lacksRoom: true }),
     objects,

@@ -1,14 +1,16 @@
 // Says in one line why an upgrade or rollback failed, from the errors of helm or kubectl, or from
 // the pod that is stuck.
 
+import type { ReleaseChanged } from "../../../../core/application/release.ts";
 import { objectName } from "../../../../core/kube/objects.ts";
-import { counted, type Message, say } from "../../../../text/say.ts";
+import { type Message, say } from "../../../../text/say.ts";
 import { reportProgress } from "../../../../util/op-progress.ts";
 import { type DiagnosisContext, diagnose } from "../diagnose.ts";
+import { countFailedPods, isJob } from "../failures/count-failures.ts";
+import { isSqlError } from "../failures/error-line.ts";
 import { lastLines } from "../programs.ts";
 import type { Waiting } from "../readiness.ts";
 import type { Mask } from "../secrets.ts";
-import { countFailedPods } from "./hopeless.ts";
 
 const MAX_ERRORS = 3;
 /** Warnings, the lines of a diff, and the patch that kubectl quotes. */
@@ -37,34 +39,40 @@ export function summarizeRejection(stderr: string, mask: Mask): string {
   return lastLines(mask([...new Set(short)].slice(0, MAX_ERRORS).join("\n"))).join("; ");
 }
 
+type Explained = Required<Pick<ReleaseChanged, "problem">> & Pick<ReleaseChanged, "sqlError">;
+
 /** Says why an object is not ready, and reports its pod's events and last log lines as progress. */
 export async function explainWaiting(
   waiting: Waiting,
   context: DiagnosisContext,
   signal: AbortSignal,
-): Promise<Message> {
+): Promise<Explained> {
   const { name, pod, trouble } = waiting;
-  const { what, advice, details = [], output } = await diagnose(waiting, context, signal);
+  const found = await diagnose(waiting, context, signal);
+  const { what, advice, details = [], output, error, failedPod } = found;
   for (const line of details) reportProgress(line);
   const headline = trouble === null ? (describeUnfinished(waiting) ?? what) : what;
+  const podName = failedPod ?? pod?.metadata.name;
   const named =
-    pod === undefined || objectName(pod) === name
-      ? headline
-      : say`${headline} (pod ${pod.metadata.name})`;
-  if (trouble?.type === "image" || trouble?.type === "placement") return say`${named}; ${advice}`;
-  const error = output
-    // A container that crashes fails its readiness probe too, which explains nothing.
-    .filter((line) => trouble?.type !== "crash" || !line.includes("Readiness probe failed"))
-    .findLast((line) => !/^(?:\s*at |BackOff)/.test(line) && ERROR_LINE.test(line));
-  return error === undefined ? named : say`${named}: ${error.trim()}`;
+    podName === undefined || pod === waiting.object ? headline : say`${headline} (pod ${podName})`;
+  if (trouble?.type === "image" || trouble?.type === "placement")
+    return { problem: say`${named}; ${advice}` };
+  if (error !== undefined && isSqlError(error))
+    return { problem: named, sqlError: say`The log of ${name} has this SQL error: ${error.line}` };
+  const line =
+    error?.line ??
+    output
+      // A container that crashes fails its readiness probe too, which explains nothing.
+      .filter((each) => trouble?.type !== "crash" || !each.includes("Readiness probe failed"))
+      .findLast((each) => !/^(?:\s*at |BackOff)/.test(each) && ERROR_LINE.test(each)) ??
+    (failedPod === undefined ? undefined : output.at(-1));
+  return { problem: line === undefined ? named : say`${named}: ${line.trim()}` };
 }
 
-/** Null for a workload. */
+/** Null for a workload, and for a Job whose failed pods the diagnosis counts. */
 function describeUnfinished(waiting: Waiting): Message | null {
   const { name, pod } = waiting;
-  const failures = countFailedPods(waiting);
-  if (failures > 0) return say`${counted(failures, "pod")} of Job ${name} failed`;
+  if (countFailedPods(waiting) > 0) return null;
   if (pod?.status?.phase === "Failed") return say`pod ${objectName(pod)} failed`;
-  const { spec } = waiting.object as { readonly spec?: { readonly backoffLimit?: number } };
-  return spec?.backoffLimit === undefined ? null : say`Job ${name} did not finish`;
+  return isJob(waiting) ? say`Job ${name} did not finish` : null;
 }

@@ -97,3 +97,42 @@ test("the time of being stuck starts again when a pod arrives, or nothing is awa
     expect([find(stuck, objects, 80_000), find(stuck, objects, 80_001)]).toEqual([[], stuck]);
   }
 });
+
+type LoggedError = NonNullable<Waiting["failedLog"]>["error"];
+
+function logging(error: LoggedError, each: Waiting): Waiting {
+  return { ...each, failedLog: { pod: "a", container: "a", text: "", error } };
+}
+
+function migration(failed: number): Waiting {
+  const object = { ...job(failed).object, spec: { backoffLimit: 6 } };
+  return { ...job(failed), object };
+}
+
+const STORE = initializing("StatefulSet");
+
+test.each<[string, Waiting, Waiting, boolean]>([
+  ["a rejected statement", logging("statement", migration(3)), STORE, true],
+  ["one that may still pass", logging("statement", migration(2)), STARTING, false],
+  ["a broken program", logging("program", crashing(4)), STARTING, true],
+  ["an unknown error", logging("unknown", crashing(4)), STARTING, false],
+  ["that error once more", logging("unknown", crashing(5)), STARTING, true],
+  ["that error while a store starts", logging("unknown", crashing(9)), STORE, false],
+  ["that error while a Job runs", logging("unknown", crashing(9)), migration(0), false],
+  ["a migration that lacks a column", logging("schema", migration(4)), STARTING, true],
+  ["a workload that lacks a column", logging("schema", crashing(9)), STARTING, false],
+  ["a refused connection", logging("dependency", migration(9)), STARTING, false],
+  ["no error", logging(undefined, migration(9)), STARTING, false],
+])("beside an unready neighbour, %s is hopeless or not", (_name, failing, neighbour, isHopeless) => {
+  expect(trackHopeless()([neighbour, failing], OBJECTS, 60_000)).toEqual(isHopeless ? [failing] : []);
+});
+
+test.each([
+  ["violates PodSecurity", 1],
+  ['serviceaccount "web" not found', 0],
+])("a pod that is refused with %j is given up beside an unready neighbour, or not", (message, count) => {
+  const trouble = { type: "creation", message, isFinal: false } as const;
+  const waiting = [STARTING, { ...blocked("creation"), pod: undefined, trouble }];
+  const find = trackHopeless();
+  expect([1000, 31_000, 31_001].map((nowMs) => find(waiting, OBJECTS, nowMs).length)).toEqual([0, 0, count]);
+});

@@ -1,20 +1,16 @@
 // Decides when waiting for a release's hooks and rollouts can no longer help.
 
-import {
-  CRASH_LIMITS,
-  countRestarts,
-  countStopped,
-} from "../../../../core/kube/containers/crash-loop.ts";
 import { isBeingDeleted } from "../../../../core/kube/deletion.ts";
 import { findCondition } from "../../../../core/kube/objects.ts";
+import { countFailures, isJob, keepsFailing } from "../failures/count-failures.ts";
 import { type ClusterObjects, isReadyOrDone, type Waiting } from "../readiness.ts";
 
-/** The failed pods after which a Job is given up. With its back-off, they take about 40 s. */
-const MAX_FAILED_PODS = 3;
 /** Registries fail now and then, and another pod may still create a missing Secret. */
 const STUCK_MS = 30_000;
 /** A controller needs a moment to replace a broken pod, and a Service to reach a new one. */
 const SETTLE_MS = 3000;
+/** The API server's words for a pod that it will never accept, whatever else starts. */
+const NEVER_ADMITTED = /violates PodSecurity|is invalid|denied (?:the )?request|must specify/;
 
 type FindHopeless = (
   waiting: readonly Waiting[],
@@ -25,13 +21,15 @@ type FindHopeless = (
 /**
  * Returns a function that picks, from each reading, the objects that are no longer worth waiting
  * for. A pod may fail until another, such as its database, is back, so it must fail again after
- * that.
+ * that. A neighbour that stays unready must not hide a failure for ever, so that excuse depends on
+ * the error in the log.
  */
 export function trackHopeless(): FindHopeless {
   const readyUids = new Set<string | undefined>();
   const excusedFailures = new Map<string, number>();
   let finalSinceMs = Infinity;
   let lastProgressMs = 0;
+  const findUnexcused = trackUnexcused();
   return (waiting, { pods }, nowMs) => {
     const readyBefore = readyUids.size;
     for (const pod of pods.filter(isReadyOrDone)) readyUids.add(pod.metadata.uid);
@@ -45,12 +43,50 @@ export function trackHopeless(): FindHopeless {
     if (nowMs - finalSinceMs >= SETTLE_MS) return final;
     if (nowMs - lastProgressMs < SETTLE_MS)
       for (const each of waiting) excusedFailures.set(each.name, countFailures(each));
+    const unexcused = findUnexcused(waiting, nowMs);
     return waiting.filter((each) => {
+      if (unexcused.includes(each)) return true;
       if (keepsFailing(each)) return countFailures(each) > (excusedFailures.get(each.name) ?? 0);
       const isBlocked = each.trouble !== null && each.trouble.type !== "crash";
       return isBlocked && nowMs - lastProgressMs > STUCK_MS;
     });
   };
+}
+
+/** Returns a function that picks the objects whose failure no starting neighbour explains. */
+function trackUnexcused(): (waiting: readonly Waiting[], nowMs: number) => readonly Waiting[] {
+  const excusedFailures = new Map<string, number>();
+  let refusedSinceMs = new Map<string, number>();
+  let lastNeededMs = -Infinity;
+  return (waiting, nowMs) => {
+    if (waiting.some((each) => isStarting(each) && (isJob(each) || isStore(each))))
+      lastNeededMs = nowMs;
+    if (nowMs - lastNeededMs < SETTLE_MS)
+      for (const each of waiting) excusedFailures.set(each.name, countFailures(each));
+    refusedSinceMs = new Map(
+      waiting.filter(isNeverAdmitted).map(({ name }) => [name, refusedSinceMs.get(name) ?? nowMs]),
+    );
+    return waiting.filter((each) => {
+      if (nowMs - (refusedSinceMs.get(each.name) ?? nowMs) > STUCK_MS) return true;
+      if (isOwnFault(each)) return keepsFailing(each);
+      const error = each.failedLog?.error;
+      // A workload may lack a table until another has migrated. A Job is usually that migration.
+      const isUnclear = error === "unknown" || (error === "schema" && isJob(each));
+      const hasFailedSince = countFailures(each) > (excusedFailures.get(each.name) ?? 0);
+      return isUnclear && keepsFailing(each, 1) && hasFailedSince;
+    });
+  };
+}
+
+/** Whether the object's trouble is of a kind that no other pod can cure. */
+export function isOwnFault(each: Waiting): boolean {
+  const error = each.failedLog?.error;
+  return error === "statement" || error === "program" || isNeverAdmitted(each);
+}
+
+/** With a pod, the refusal may be left over from an earlier version. */
+function isNeverAdmitted({ pod, trouble }: Waiting): boolean {
+  return pod === undefined && trouble?.type === "creation" && NEVER_ADMITTED.test(trouble.message);
 }
 
 function lacksPlace({ trouble }: Waiting): boolean {
@@ -63,23 +99,9 @@ function lacksPlace({ trouble }: Waiting): boolean {
  */
 function isStarting(each: Waiting): boolean {
   const isInitializing = each.pod && findCondition(each.pod, "Initialized")?.status === "False";
-  const isStore = each.pod?.metadata.ownerReferences?.[0]?.kind === "StatefulSet";
-  return each.trouble === null && countFailures(each) === 0 && (isStore || !isInitializing);
+  return each.trouble === null && countFailures(each) === 0 && (isStore(each) || !isInitializing);
 }
 
-function keepsFailing(each: Waiting): boolean {
-  const failedPods = countFailedPods(each);
-  return failedPods > 0
-    ? failedPods >= MAX_FAILED_PODS
-    : countFailures(each) >= CRASH_LIMITS.upgrade;
-}
-
-function countFailures(each: Waiting): number {
-  const { pod } = each;
-  return countFailedPods(each) || (pod === undefined ? 0 : countRestarts(pod) + countStopped(pod));
-}
-
-/** Counts the failed pods of a Job. It is 0 for any other object. */
-export function countFailedPods({ object }: Waiting): number {
-  return (object as { readonly status?: { readonly failed?: number } }).status?.failed ?? 0;
+function isStore({ pod }: Waiting): boolean {
+  return pod?.metadata.ownerReferences?.[0]?.kind === "StatefulSet";
 }

@@ -9,6 +9,7 @@ import { type KubeObject, objectName, type Pod } from "../../../../core/kube/obj
 import { selects } from "../../../../core/kube/service-selector.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
 import { monoMs } from "../../../../util/clock.ts";
+import { type FailureWatch, watchFailures } from "../failures/watch-failures.ts";
 import type { ClusterObjects, Waiting } from "../readiness.ts";
 import { readObjects } from "../wait.ts";
 import { collectUids, listNewlyWaiting, listRetemplated } from "./compare.ts";
@@ -50,7 +51,7 @@ export interface UnfinishedOwner extends OwnerStatus {
   readonly object: KubeObject;
 }
 
-export interface ReleaseWatch extends Disposable {
+export interface ReleaseWatch extends Disposable, Pick<FailureWatch, "findFailedHook"> {
   readonly before: ClusterObjects;
   readonly elapsedMs: () => number;
   readonly read: () => Promise<Reading>;
@@ -65,9 +66,10 @@ export async function watchRelease(kube: KubeClient, signal: AbortSignal): Promi
   const startedMs = monoMs();
   const elapsedMs = (): number => Math.round(monoMs() - startedMs);
   const readAll = () => retryRead(() => readObjects(kube, signal), signal, UNREADABLE_MS);
-  const [before, services] = await Promise.all([
+  const [before, services, failures] = await Promise.all([
     readAll(),
     retryRead(() => kube.list<Service>("services", {}, signal), signal, UNREADABLE_MS),
+    watchFailures(kube, signal),
   ]);
   const readOwners = createOwnerReader(kube);
   const listOwners = (objects: ClusterObjects) =>
@@ -87,9 +89,10 @@ export async function watchRelease(kube: KubeClient, signal: AbortSignal): Promi
   const read = async (): Promise<Reading> => {
     const objects = expired.addTo(await readAll());
     const owners = await listOwners(objects);
+    const unready = await failures.inspect(listNewlyWaiting(before, objects), objects.pods, signal);
     const nowMs = elapsedMs();
     const unfinished = listUnfinished(owners, ownersBefore);
-    const waiting = [...listNewlyWaiting(before, objects), ...unfinished.flatMap(toTrouble)];
+    const waiting = [...unready, ...unfinished.flatMap(toTrouble)];
     const retemplated = owners.length === 0 ? [] : listRetemplated(before, objects);
     const running = collectUids(waiting.map(({ object }) => object));
     for (const job of [...objects.jobs, ...objects.pods.filter(isHook)]) {
@@ -119,6 +122,7 @@ export async function watchRelease(kube: KubeClient, signal: AbortSignal): Promi
     before,
     elapsedMs,
     read,
+    findFailedHook: failures.findFailedHook,
     listJobs: () => [...jobs.values()],
     [Symbol.dispose]: expired.stop,
   };

@@ -36,11 +36,15 @@ export function assessReleaseOutcome(collected: Collected, evidence: Evidence): 
     const changed = readReleaseChanged(first?.evidence ?? null);
     return changed?.status === "done" ? [describeReleaseChange(changed)] : [];
   });
+  const changes = steps.flatMap(({ acts }) => acts.flatMap((act) => readReleaseAct(act) ?? []));
+  const sqlErrors = changes.flatMap(({ sqlError }) => sqlError ?? []);
+  // As part of the step's own finding, these could be cut from the first screen.
+  const notes = [...remarks, ...sqlErrors, ...changes.flatMap(({ waited }) => waited ?? [])];
   const note = { kind: "caveat", subject: say`Note`, verdict: null, isAlwaysShown: true } as const;
   return {
     remarks,
     listDrafts: () => [
-      ...remarks.map((what) => ({ ...note, what })),
+      ...notes.map((what) => ({ ...note, what })),
       ...steps.flatMap(draftFailure),
     ],
     explainEffect: (effect) => {
@@ -48,6 +52,10 @@ export function assessReleaseOutcome(collected: Collected, evidence: Evidence): 
       return own ? sentence(recordedText(own.because, own.message)) : null;
     },
     methodCheckers: {
+      migration: () =>
+        steps.some(({ effect }) => effect?.failed === true)
+          ? sqlErrors.map((text) => ({ verdict: "missed", text, isItemized: true }))
+          : [],
       rollback: () =>
         oldReleaseEndsMs.flatMap((endMs) => checkOldRelease(endMs, collected, evidence)),
     },
