@@ -1,4 +1,5 @@
-// The upgrade drill against a bare `helm upgrade --wait`, on the example's chart and one cluster.
+// The upgrade drill against `helm upgrade --wait` and a wait until the old pods are gone, on the
+// example's chart and one cluster.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { readReleaseChanged } from "../src/core/application/release.ts";
@@ -50,10 +51,8 @@ function upgradeWithHelm(cli: Cli): Point {
   const goneMs = monoMs();
   removeShop(cli);
   return {
-    ms: upgradedMs - installedMs,
-    also: {
-      "until the old pods are gone, ms": goneMs - installedMs,
-    },
+    ms: goneMs - installedMs,
+    also: { "until helm returns, ms": upgradedMs - installedMs },
   };
 }
 
@@ -65,10 +64,10 @@ export const upgradeGroup: Group = {
     buildShop();
     const what = {
       group: "upgrade",
-      name: "an upgrade",
+      name: "an upgrade, until its old pods are gone",
       ours: "application/upgrade",
-      peer: "helm upgrade --wait",
-      notes: ["helm returns while the old pods still drain; the drill probes until they are gone"],
+      peer: "helm upgrade --wait and kubectl wait --for=delete",
+      notes: ["helm returns while the old pods still drain, so both sides wait until they are gone"],
     };
     try {
       const deploy = [`--load-image=${SHOP_IMAGE}`, `--deploy=${CHART}`];
