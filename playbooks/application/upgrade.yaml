@@ -24,6 +24,8 @@ spec:
     helmTest: { type: boolean, default: false, find: application.helm-test, description: "Run the deployed charts' tests before the first drill and after each." }
     check: { type: string, default: "", find: application.check, description: "A shell command that must succeed before the first drill and after each." }
     checkWithin: { type: duration, default: 2m, find: application.check-within, description: "How long that command, or one chart's tests, may take." }
+    runCronJobs: { type: boolean, default: false, find: application.cron-jobs, description: "Run each changed CronJob before and after the upgrade, even if the cluster is not sealed." }
+    cronJobWithin: { type: duration, default: 2m, find: application.cron-job-within, description: How long one run of a CronJob may take. }
   objectives:
     - id: requests-served
       failedRequests: ${{ parameters.failedRequests }}

@@ -18,6 +18,8 @@ export const FINDABLE = [
   "application.helm-test",
   "application.check",
   "application.check-within",
+  "application.cron-jobs",
+  "application.cron-job-within",
   "application.rpo",
   "application.strict-rpo",
   "application.caches",
@@ -28,8 +30,8 @@ export type Findable = (typeof FINDABLE)[number];
 
 /** The parameter type that can hold the lookup's result. */
 export function typeOfFindable(find: Findable): "boolean" | "duration" | "string" {
-  if (find === "application.helm-test") return "boolean";
-  return find.startsWith("rto.") || find === "application.check-within" ? "duration" : "string";
+  if (find === "application.helm-test" || find === "application.cron-jobs") return "boolean";
+  return find.startsWith("rto.") || find.endsWith("-within") ? "duration" : "string";
 }
 
 export interface Lookup {

@@ -11,6 +11,10 @@ export interface Releases {
   /** Null after a change that did not finish. */
   readonly installed: () => "old" | "new" | null;
   readonly canChange: (to: "old" | "new") => boolean;
+  /** Pods reach nothing outside the cluster, so a CronJob may run unasked. */
+  readonly isSealed?: boolean;
+  /** The CronJobs that both releases have, whose manifests differ, and that the new one doesn't suspend. */
+  readonly changingCronJobs?: readonly string[];
 }
 
 export interface ChangedObject {

@@ -5,6 +5,7 @@
 import type { RunJudge } from "../../../measure/judges/run-judge.ts";
 import { assessGaps } from "../measure/assess-gaps.ts";
 import { assessWorkloads } from "../measure/assess-workloads.ts";
+import { addCronJobs } from "../measure/cron-jobs/add-cron-jobs.ts";
 import { assessPodLives } from "../measure/pod-lives.ts";
 import { assessReleaseChanges } from "../measure/release/assess-changes.ts";
 import { assessReleaseOutcome } from "../measure/release/assess-outcome.ts";
@@ -15,7 +16,8 @@ import { addStores } from "../measure/stores/add-stores.ts";
 export const judges: readonly RunJudge[] = [
   { assess: assessReleaseOutcome },
   {
-    assess: (collected, ...rest) => addStores(assessWorkloads(collected, ...rest), collected),
+    assess: (collected, ...rest) =>
+      addCronJobs(addStores(assessWorkloads(collected, ...rest), collected), collected),
     reviewAfterCredit: voidIfSparedWasLost,
 
     printFields: ({ workloads }, print) => ({

@@ -1,13 +1,23 @@
-// The lines that the terminal shows for an application's events while a run is under way. Only the
-// start of test writes to its databases gets one; null hides an event.
+// The lines that the terminal shows for an application's events while a run is under way. Null hides
+// an event.
 
 import type { ProgressSource } from "../../../report/progress/progress-source.ts";
 import { joinNames } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
+import { formatDuration } from "../../../util/duration.ts";
 
 export const progressLines = [
   {
     lines: {
+      "cronjob.changed": null,
+      "cronjob.starting": ({ data: { cronJob, release, limitMs } }) => ({
+        kind: "detail",
+        text:
+          release === "old"
+            ? say`running the old version of CronJob ${cronJob}, for up to ${formatDuration(limitMs)} (cronJobWithin)`
+            : say`running the new version of CronJob ${cronJob}, for up to ${formatDuration(limitMs)} (cronJobWithin)`,
+      }),
+      "cronjob.ran": null,
       "release.compared": null,
       "workload.watched": null,
       "workload.diagnosed": null,
@@ -22,5 +32,6 @@ export const progressLines = [
       "store.checked": null,
       "stores.skipped": null,
     },
+    isNeeded: ({ type }) => type === "cronjob.starting",
   },
 ] satisfies readonly ProgressSource[];

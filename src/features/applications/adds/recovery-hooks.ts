@@ -1,8 +1,9 @@
 // Makes `firedrill recover` print what to do if the runner died in the middle of an application's
-// upgrade or rollback.
+// upgrade or rollback, and remove the Jobs that it had created from CronJobs.
 
 import type { RecoveryHooks } from "../../../runner/undo/recovery.ts";
 import { describeInterruptedRelease } from "../core/interrupted-release.ts";
+import { recoverJobs } from "../runner/cron-jobs/recover-jobs.ts";
 
 export const recoveryHooks: readonly RecoveryHooks[] = [
   {
@@ -11,4 +12,5 @@ export const recoveryHooks: readonly RecoveryHooks[] = [
       if (text !== null) options.onProgress(text);
     },
   },
+  recoverJobs,
 ];

@@ -2,6 +2,7 @@
 // lost writes and the team's own checks. The runner calls them in this order.
 
 import type { ObserveRun } from "../../../runner/run/observer.ts";
+import { observeCronJobs } from "../runner/cron-jobs/observe-cron-jobs.ts";
 import { observeFailures } from "../runner/diagnosis/observe-failures.ts";
 import { observeSurroundings } from "../runner/observe-surroundings.ts";
 import { observeTeamChecks } from "../runner/observe-team-checks.ts";
@@ -20,6 +21,10 @@ export const runObservers: readonly ObserveRun[] = [
     observeSurroundings(options, async (...args) =>
       (await import("../targets/kind/seal/seal.ts")).listBlocked(...args),
     ),
-  // Last, so that no other observer sees what a check does to the cluster.
+  // Last, so that no other observer sees what a check or a CronJob does to the cluster.
   observeTeamChecks,
+  (options) =>
+    observeCronJobs(options, async (...args) =>
+      (await import("../targets/kind/seal/seal.ts")).watchBlocked(...args),
+    ),
 ];

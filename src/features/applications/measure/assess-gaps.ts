@@ -10,6 +10,7 @@ import type { Opinion } from "../../../measure/judges/run-judge.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import type { StoreChecked } from "../core/store-records.ts";
+import { listCheckedByCronJobs } from "./cron-jobs/add-cron-jobs.ts";
 import { listReleaseSteps, listRetiredProbes } from "./release/release-steps.ts";
 import { listWatched } from "./workload-facts.ts";
 
@@ -121,6 +122,7 @@ function listUncheckedObjects(collected: Collected): readonly NotChecked[] {
       .filter(({ probe }) => !retired.includes(probe))
       .map(({ route, subject }) => route?.name ?? `Service ${subject}`),
   );
+  for (const { kind, name } of listCheckedByCronJobs(collected)) asked.add(`${kind} ${name}`);
   return listReleaseSteps(collected)
     .flatMap(({ unexercised = [] }) => unexercised)
     .filter(({ kind, name }) => !asked.has(`${kind} ${name}`))

@@ -1,7 +1,7 @@
 // Runs the team's own checks (`helm test`, or the command in `--set check`) after a drill, once the
 // application's replicas are back, and journals each result as an assertion.
 
-import type { AssertionChecked } from "../../../core/records/event.ts";
+import type { AssertionChecked, RunEvent } from "../../../core/records/event.ts";
 import { recordField } from "../../../core/records/recorded.ts";
 import type { ObserveRun, StartedRun } from "../../../runner/run/observer.ts";
 import type { RunOptions } from "../../../runner/run-options.ts";
@@ -27,11 +27,8 @@ export const observeTeamChecks: ObserveRun = ({ playbook }) => {
   if (checks.length === 0) return undefined;
   let isBack = true;
   return {
-    onEvent: ({ type, data }) => {
-      if (type === "observed" && data.what === "normalRestored" && !data.ok) isBack = false;
-      if (type === "down.checked" && data.found.length > 0) isBack = false;
-      if (type === "workload.settled" && ["crash-looping", "missing"].includes(data.status))
-        isBack = false;
+    onEvent: (event) => {
+      if (showsNoRecovery(event)) isBack = false;
     },
     start: (run) => ({
       afterRecovery: async () => {
@@ -50,6 +47,13 @@ export const observeTeamChecks: ObserveRun = ({ playbook }) => {
     }),
   };
 };
+
+/** Whether the event says that the application was not back when the run stopped waiting for it. */
+export function showsNoRecovery({ type, data }: RunEvent): boolean {
+  if (type === "observed") return data.what === "normalRestored" && !data.ok;
+  if (type === "down.checked") return data.found.length > 0;
+  return type === "workload.settled" && ["crash-looping", "missing"].includes(data.status);
+}
 
 async function judgeCheck(
   check: TeamCheck,

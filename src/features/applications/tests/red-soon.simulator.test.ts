@@ -5,8 +5,7 @@ import { type FakeKube, fakeKube } from "../../../../test/support/fake-kube.ts";
 import { inVirtualTime } from "../../../../test/support/virtual-clock.ts";
 import { errorText } from "../../../core/errors.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
-import { readJournal } from "../../../journal/journal.ts";
-import { foldRun } from "../../../measure/fold/fold.ts";
+import { judgeFindings } from "../../../measure/fold/fold.ts";
 import { messageText, type Text } from "../../../text/say.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { watchFailures } from "../deploy/failures/watch-failures.ts";
@@ -153,7 +152,7 @@ test("so does an upgrade, in its progress and on its first screen", async () => 
   expect(listEvents(run, "note").map(({ text }) => text)).toContainEqual(
     expect.stringMatching(/^waiting for demo\/web \(.*limit is 40 s.*upgradeWithin/),
   );
-  const { findings = [] } = foldRun(readJournal(`${run.dir}/events.jsonl`));
+  const findings = judgeFindings(run.events);
   expect(findings.filter(({ isAlwaysShown }) => isAlwaysShown).map(({ what }) => messageText(what))).toEqual([
     expect.stringMatching(/waited 40 s for demo\/web.*upgradeWithin/),
   ]);

@@ -12,7 +12,9 @@ import { whileAdmitting } from "../../deploy/admit-probes.ts";
 import { listRunningImages, listSecrets, recordSource } from "../../deploy/deploy.ts";
 import { listAllObjects } from "../../deploy/documents.ts";
 import { changeRelease } from "../../deploy/release/change.ts";
+import { compareCronJobs, isSuspended } from "../../deploy/release/changed-cron-jobs.ts";
 import { readRevision } from "../../deploy/release/helm-stages.ts";
+import { indexObjects } from "../../deploy/release/kubectl-stages.ts";
 import {
   planStages,
   replacingStuckPods,
@@ -90,9 +92,17 @@ export async function openReleases(
     names: { old: nameRelease("old"), new: nameRelease("new") },
     installed: () => installed,
     canChange: (to) => installed !== null && installed !== to,
+    isSealed: first.seal !== undefined,
+    changingCronJobs: listChangingCronJobs(sources, [...shared, ...next]),
     change,
     describe: ({ to }) => pairs.map((pair) => shellWords(describeCall(pair, to))).join("; "),
   };
+}
+
+function listChangingCronJobs(from: readonly Rendered[], to: readonly Rendered[]): readonly string[] {
+  return compareCronJobs([...indexObjects(from).values()], [...indexObjects(to).values()]).flatMap(
+    ({ name, old, now }) => (old && now && !isSuspended(now) ? [name] : []),
+  );
 }
 
 /** Describes a source for the cluster's record. Like `helm get manifest`, it leaves out hooks. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { parseAllowedHost } from "../../../../../core/application/allowed-host.ts";
-import { readBlockedNames, writeAddressRules, writeCorefile, writeLookupRules } from "./rules.ts";
+import { isOutsideName,
+  readBlockedNames, writeAddressRules, writeCorefile, writeLookupRules } from "./rules.ts";
 
 const API = { host: "api.acme.test", port: 443, addresses: ["192.0.2.1", "192.0.2.2"] };
 
@@ -52,4 +53,9 @@ test("a blocked name is listed once, without the machine's search domains", () =
     (name) => `[INFO] blocked ${name}`,
   );
   expect(readBlockedNames(["CoreDNS-1.12", ...log].join("\n"))).toEqual(["db.acme.test", "cache"]);
+});
+
+test("a Service that doesn't exist is not an outside host", () => {
+  const names = ["db", "db.shop.svc", "db.shop.svc.cluster.local.corp.test", "pay.example.test"];
+  expect(names.filter(isOutsideName)).toEqual(["pay.example.test"]);
 });

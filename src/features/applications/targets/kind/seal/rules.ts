@@ -103,3 +103,8 @@ export function readBlockedNames(log: string): readonly string[] {
     name.split(".").some((_, index, labels) => names.has(labels.slice(0, index).join(".")));
   return [...names].filter((name) => !extendsAnother(name));
 }
+
+/** Whether a name is an outside host's. The lookup of a Service that doesn't exist is logged too. */
+export function isOutsideName(name: string): boolean {
+  return name.includes(".") && !/\.svc(?:\.|$)/.test(name);
+}

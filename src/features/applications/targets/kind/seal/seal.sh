@@ -16,6 +16,7 @@ table inet firedrill_seal {
   set nodes6 { type ipv6_addr; }
   set pulling { type inet_service; flags dynamic, timeout; timeout 10s; }
   set blocked { type ipv4_addr . inet_service; flags dynamic; size 256; }
+  set recent { type ipv4_addr . inet_service; flags dynamic; size 256; }
   chain leaving {}
   chain lookups {}
   chain forward { type filter hook forward priority -10; }
@@ -49,6 +50,7 @@ table inet firedrill_seal {
     ct state invalid drop
     $own
     meta l4proto { tcp, udp } add @blocked { ip daddr . th dport }
+    meta l4proto { tcp, udp } add @recent { ip daddr . th dport }
     meta l4proto tcp reject with tcp reset
     reject
   }
@@ -124,6 +126,10 @@ call_listener() {
   as_containerd bash -c "$call" "$1" "$2" "$3-pull" 2>/dev/null
 }
 
-forget_blocked() { nft flush set inet firedrill_seal blocked; }
+# $1 is the set: `blocked` lasts, and `recent` is emptied before each run of a CronJob.
+forget_blocked() { nft flush set inet firedrill_seal "$1"; }
 
-print_blocked() { nft list set inet firedrill_seal blocked | tr -d '\n\t' | grep -oE '[0-9.]+ \. [0-9]+' | sed 's/ \. /:/'; }
+print_blocked() {
+  listed=$(nft list set inet firedrill_seal "$1")
+  echo "$listed" | tr -d '\n\t' | grep -oE '[0-9.]+ \. [0-9]+' | sed 's/ \. /:/'
+}

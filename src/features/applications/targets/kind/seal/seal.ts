@@ -8,6 +8,7 @@ import {
 import { createError, type FiredrillError } from "../../../../../core/errors.ts";
 import type { KubeClient } from "../../../../../core/kube/client.ts";
 import type { KubeObject, Pod, Workload } from "../../../../../core/kube/objects.ts";
+import { isPodRunning } from "../../../../../core/kube/pod-status.ts";
 import { pollReads, retryRead } from "../../../../../core/patient-read.ts";
 import { docker } from "../../../../../nodes/access/docker/command.ts";
 import { readScript } from "../../../../../system/read-script.ts";
@@ -15,11 +16,13 @@ import { type KindContainer, kindContainers } from "../../../../../targets/kind/
 import { abbreviateList } from "../../../../../text/lists.ts";
 import { type Message, say } from "../../../../../text/say.ts";
 import { orUnknown } from "../../../../../util/attempt.ts";
-import { deadline } from "../../../../../util/clock.ts";
+import { deadline, monoMs } from "../../../../../util/clock.ts";
 import { sha256 } from "../../../../../util/digest.ts";
+import { isLog } from "../../../deploy/is-log.ts";
 import { setUpError } from "../../../deploy/problems.ts";
 import { type Listener, startListener } from "./listener.ts";
 import {
+  isOutsideName,
   type ResolvedHost,
   readBlockedNames,
   writeAddressRules,
@@ -89,7 +92,7 @@ export async function sealCluster(
       await requireOnly(["host", "pod", "pull"], node, listener, signal);
       await seal(node, hosts);
       await requireOnly(["pull"], node, listener, signal);
-      await call(node, ["forget_blocked"], signal);
+      await call(node, ["forget_blocked", "blocked"], signal);
     }),
   );
   await sealDns(kube, hosts, redirects, signal);
@@ -218,15 +221,44 @@ export async function listBlocked(
     Promise.all(
       containers
         .filter(({ role }) => role !== "load-balancer")
-        .map((node) => orUnknown(call(node, ["print_blocked"], signal))),
+        .map((node) => orUnknown(call(node, ["print_blocked", "blocked"], signal))),
     ),
   ]);
   const names = readBlockedNames(logs.map((log) => log?.body).join("\n"));
-  // Docker's own resolver is blocked too, when it asks its upstream servers for a stopped node.
-  const calls = addresses
-    .flatMap((lines) => lines?.match(/.+/g) ?? [])
-    .filter((each) => !each.endsWith(":53"));
-  return [...new Set([...names, ...calls])];
+  return [...new Set([...names, ...readCalls(addresses)])];
+}
+
+/**
+ * Starts to note what the seal blocks. The function that it returns lists the outside names and
+ * addresses since then, and throws unless every node and CoreDNS answers.
+ */
+export async function watchBlocked(
+  kube: KubeClient,
+  cluster: string,
+  signal: AbortSignal,
+): Promise<() => Promise<readonly string[]>> {
+  const nodes = (await kindContainers(cluster, signal)).filter(({ role }) => role !== "load-balancer");
+  await Promise.all(nodes.map((node) => call(node, ["forget_blocked", "recent"], signal)));
+  const startedMs = monoMs();
+  const readLog = async ({ metadata }: Pod): Promise<string> => {
+    const sinceS = Math.ceil((monoMs() - startedMs) / 1000) + 1;
+    const path = `/api/v1/namespaces/${DNS.namespace}/pods/${metadata.name}/log?sinceSeconds=${sinceS}`;
+    const answer = await retryRead(() => kube.raw(path, {}, signal), signal);
+    if (!isLog(answer)) throw createError("KUBE_CALL_FAILED", say`its log could not be read`);
+    return answer.body;
+  };
+  return async () => {
+    const servers = await retryRead(() => kube.list<Pod>("pods", DNS_PODS, signal), signal);
+    const logs = await Promise.all(servers.items.filter(isPodRunning).map(readLog));
+    const addresses = await Promise.all(nodes.map((node) => call(node, ["print_blocked", "recent"], signal)));
+    const names = readBlockedNames(logs.join("\n")).filter(isOutsideName);
+    return [...new Set([...names, ...readCalls(addresses)])];
+  };
+}
+
+/** Docker's own resolver is blocked too, when it asks its upstream servers for a stopped node. */
+function readCalls(printed: readonly (string | null)[]): readonly string[] {
+  return printed.flatMap((lines) => lines?.match(/.+/g) ?? []).filter((each) => !each.endsWith(":53"));
 }
 
 async function call(

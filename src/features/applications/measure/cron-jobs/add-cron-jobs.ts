@@ -1,0 +1,79 @@
+// Adds a row for each CronJob that an upgrade changed to a run's verdict, first screen and record.
+
+import type { ChangedObject } from "../../../../core/application/release.ts";
+import { type Draft, WEIGHT } from "../../../../measure/findings/draft.ts";
+import type { Collected } from "../../../../measure/fold/collect.ts";
+import type { Opinion } from "../../../../measure/judges/run-judge.ts";
+import { say, type Text } from "../../../../text/say.ts";
+import type { WorkloadResult } from "../../core/records.ts";
+import { listWatched } from "../workload-facts.ts";
+import { type JudgedCronJob, judgeCronJobs } from "./judge-cron-job.ts";
+
+/** Adds the CronJobs to an opinion about the workloads, whose table they share. */
+export function addCronJobs(opinion: Opinion, collected: Collected): Opinion {
+  const all = judgeCronJobs(collected);
+  if (all.length === 0) return opinion;
+  const taken = listWatched(collected).map(({ traits }) => traits.name);
+  const nameRow = ({ cronJob }: JudgedCronJob): string =>
+    taken.includes(cronJob) ? `${cronJob}.cronjob` : cronJob;
+  const unchecked = all.filter(({ verdict }) => verdict === null).map(({ cronJob }) => cronJob);
+  return {
+    ...opinion,
+    impactCheckers: {
+      ...opinion.impactCheckers,
+      CronJobs: () =>
+        all.flatMap(({ verdict, because }) =>
+          verdict === "missed" ? [{ verdict, text: because, isItemized: true }] : [],
+        ),
+    },
+    notChecked: [...(opinion.notChecked ?? []), { kind: "object", of: "CronJob", names: unchecked }],
+    listDrafts: (steps) => [
+      ...(opinion.listDrafts?.(steps) ?? []),
+      ...all.map((each) => draftRow(each, nameRow(each))),
+    ],
+    recordFields: (steps) => {
+      const fields = opinion.recordFields?.(steps);
+      const rows = all.map((each) => recordRow(each, nameRow(each)));
+      return { ...fields, workloads: [...(fields?.workloads ?? []), ...rows] };
+    },
+  };
+}
+
+/** Lists the CronJobs that have a verdict, and the changed ConfigMaps and Secrets that only Jobs use. */
+export function listCheckedByCronJobs(collected: Collected): readonly ChangedObject[] {
+  const all = judgeCronJobs(collected);
+  const open = all.filter(({ verdict }) => verdict === null).flatMap(({ inputs }) => inputs);
+  return all
+    .filter(({ verdict }) => verdict !== null)
+    .flatMap(({ cronJob, inputs }) => [{ kind: "CronJob", name: cronJob }, ...inputs])
+    .filter(({ kind, name }) => !open.some((each) => each.kind === kind && each.name === name));
+}
+
+function draftRow({ verdict, measured, because, isInTrouble }: JudgedCronJob, name: string): Draft {
+  return {
+    kind: "check",
+    subject: name,
+    what: because,
+    figure: measured,
+    verdict,
+    // The requests lead a pass.
+    weight: WEIGHT.loss,
+    ...(verdict === null && isInTrouble && { isAlwaysShown: true }),
+    ...(verdict === "missed" && {
+      advice: say`Fix the CronJob, or what the release changed for it. The report has its pod's events and log.`,
+    }),
+  };
+}
+
+function recordRow({ verdict, measured, because }: JudgedCronJob, name: string): WorkloadResult<Text> {
+  return {
+    name,
+    kind: "CronJob",
+    verdict: verdict ?? "inconclusive",
+    ...(verdict === null && { isAdvisory: true }),
+    measured,
+    because,
+    requests: [],
+    causes: [],
+  };
+}

@@ -1,0 +1,67 @@
+// Keeps Firedrill's Job and a CronJob's scheduled Jobs apart, if its `concurrencyPolicy` asks for
+// that. It never suspends the CronJob, because a killed runner would leave it suspended.
+
+import type { KubeClient } from "../../../../core/kube/client.ts";
+import { findJobEnd, type Job } from "../../../../core/kube/job-status.ts";
+import type { Pod } from "../../../../core/kube/objects.ts";
+import { retryRead } from "../../../../core/patient-read.ts";
+import { bestEffort } from "../../../../util/attempt.ts";
+import { monoMs } from "../../../../util/clock.ts";
+import { poll } from "../../../../util/poll.ts";
+import { isOwnedBy, listWaiting } from "../../deploy/readiness.ts";
+import type { CronJob } from "../../deploy/release/changed-cron-jobs.ts";
+import { trackHopeless } from "../../deploy/release/hopeless.ts";
+import { asReleaseJobs } from "./follow-job.ts";
+
+const POLL_MS = 500;
+
+export function runsAlone({ spec }: CronJob): boolean {
+  return (spec?.concurrencyPolicy ?? "Allow") !== "Allow";
+}
+
+/**
+ * Waits until no Job of the CronJob runs, and returns false if one still does at the limit. It ends
+ * a Job that keeps failing, whose retries would take minutes.
+ */
+export async function awaitTurn(
+  kube: KubeClient,
+  { metadata: { name, namespace = "" } }: CronJob,
+  limitMs: number,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const startedMs = monoMs();
+  const findHopeless = trackHopeless();
+  const read = () =>
+    Promise.all([kube.list<Job>("jobs", { namespace }, signal), kube.list<Pod>("pods", { namespace }, signal)]);
+  const check = async (): Promise<boolean | undefined> => {
+    const [jobs, { items }] = await retryRead(read, signal);
+    const running = jobs.items.filter(
+      (job) => isOwnedBy(job, "CronJob", name) && findJobEnd(job.status?.conditions) === undefined,
+    );
+    if (running.length === 0) return true;
+    const pods = items.filter((pod) => running.some((job) => isOwnedBy(pod, "Job", job.metadata.name)));
+    const objects = asReleaseJobs(running, pods);
+    const waitedMs = monoMs() - startedMs;
+    const end = { spec: { activeDeadlineSeconds: 1 } };
+    for (const { object } of findHopeless(listWaiting(objects), objects, waitedMs))
+      await bestEffort(kube.patch("jobs", object.metadata.name, end, { namespace }, signal));
+    return waitedMs > limitMs ? false : undefined;
+  };
+  return await poll(check, { everyMs: POLL_MS, signal });
+}
+
+/**
+ * Lists the Job as active in the CronJob's status, so that Kubernetes applies the policy to it.
+ * Kubernetes drops that entry once the Job is gone.
+ */
+export async function holdTurn(
+  kube: KubeClient,
+  { metadata: { name, namespace = "" } }: CronJob,
+  { metadata: job }: Job,
+  signal: AbortSignal,
+): Promise<void> {
+  const own = { apiVersion: "batch/v1", kind: "Job", namespace, name: job.name, uid: job.uid };
+  const now = await retryRead(() => kube.get<CronJob>("cronjobs.batch", name, { namespace }, signal), signal);
+  const status = { active: [...(now?.status?.active ?? []), own] };
+  await kube.patch("cronjobs.batch", name, { status }, { namespace, subresource: "status" }, signal);
+}
