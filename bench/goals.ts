@@ -17,7 +17,11 @@ export const GOALS: readonly Goal[] = [
   { name: "drain 20 pods, maxUnavailable 1", waitsFor: "A node's drain", maxRatio: 0.15 },
   { name: "status of a silent cluster", waitsFor: "`status` during an outage", maxRatio: 1.5 },
   { name: "a chart to a verdict", waitsFor: "A pull request's verdict", maxRatio: 1.15 },
-  { name: "an upgrade, until its old pods are gone", waitsFor: "An upgrade's verdict", maxRatio: 1.4 },
+  {
+    name: "an upgrade, until its old pods are gone",
+    waitsFor: "An upgrade's verdict",
+    maxRatio: 1.4,
+  },
   { name: "custom dump of 1024 MB", waitsFor: "A database backup's rehearsal", maxRatio: 1.5 },
   { name: "rebuild", waitsFor: "A cluster's rebuild", maxRatio: 1.5 },
   {

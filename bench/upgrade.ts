@@ -67,7 +67,9 @@ export const upgradeGroup: Group = {
       name: "an upgrade, until its old pods are gone",
       ours: "application/upgrade",
       peer: "helm upgrade --wait and kubectl wait --for=delete",
-      notes: ["helm returns while the old pods still drain, so both sides wait until they are gone"],
+      notes: [
+        "helm returns while the old pods still drain, so both sides wait until they are gone",
+      ],
     };
     try {
       const deploy = [`--load-image=${SHOP_IMAGE}`, `--deploy=${CHART}`];

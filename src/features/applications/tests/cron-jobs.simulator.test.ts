@@ -40,10 +40,15 @@ function install(kube: FakeKube, release: string, version: Version | null): void
   return void kube.put("cronjobs.batch", cronJob);
 }
 
-async function endJob(kube: FakeKube, { metadata: { name, annotations } }: KubeObject): Promise<void> {
+async function endJob(
+  kube: FakeKube,
+  { metadata: { name, annotations } }: KubeObject,
+): Promise<void> {
   await sleep(Number(annotations?.["afterMs"]), NEVER);
   const job = kube.all<Job>("jobs").find(({ metadata }) => metadata.name === name);
-  const status = { conditions: [{ type: annotations?.["ends"], status: "True", message: "exit 1" }] };
+  const status = {
+    conditions: [{ type: annotations?.["ends"], status: "True", message: "exit 1" }],
+  };
   if (job !== undefined) kube.put("jobs", { ...job, status } as KubeObject);
 }
 
@@ -54,10 +59,14 @@ async function upgrade({ old = {}, next = {}, isSealed = true, blocked = [], ...
     install(kube, "new", next);
     afterUpgrade?.(kube);
   };
-  const changes = [{ apiVersion: "batch/v1", kind: "CronJob", metadata: { name: "report", namespace } }];
+  const changes = [
+    { apiVersion: "batch/v1", kind: "CronJob", metadata: { name: "report", namespace } },
+  ];
   const run = await drill("application/upgrade", {
     ...scenario,
-    traits: { releases: { new: { replaces: ["web"], hook, changes, ...(rejection && { rejection }) } } },
+    traits: {
+      releases: { new: { replaces: ["web"], hook, changes, ...(rejection && { rejection }) } },
+    },
     before: ({ world, target }) => {
       const { kube } = world.cluster();
       const { onChange } = kube;
@@ -98,14 +107,50 @@ test.each<[string, Case, string, string, RegExp]>([
   ["is repaired", { old: FAILS }, "met", "old new", /succeeded/],
   ["is broken", { next: FAILS }, "missed", "old new", /^CronJob failed$/],
   ["hangs", { next: HANGS }, "missed", "old new", /took over 2 min/],
-  ["is broken, on request", { next: FAILS, isSealed: false, set: { runCronJobs: "true" } }, "missed", "old new", /failed/],
-  ["was always slow", { old: { afterMs: 70_000 }, next: HANGS }, "inconclusive", "old new", /most of that time/],
-  ["never ends", { old: HANGS, next: HANGS, set: { cronJobWithin: "9s" } }, "inconclusive", "old new", /9 s.*ran out/],
+  [
+    "is broken, on request",
+    { next: FAILS, isSealed: false, set: { runCronJobs: "true" } },
+    "missed",
+    "old new",
+    /failed/,
+  ],
+  [
+    "was always slow",
+    { old: { afterMs: 70_000 }, next: HANGS },
+    "inconclusive",
+    "old new",
+    /most of that time/,
+  ],
+  [
+    "never ends",
+    { old: HANGS, next: HANGS, set: { cronJobWithin: "9s" } },
+    "inconclusive",
+    "old new",
+    /9 s.*ran out/,
+  ],
   ["never worked here", { old: FAILS, next: FAILS }, "inconclusive", "old new", /failed too/],
-  ["calls out", { next: FAILS, blocked: ["pay.test"] }, "inconclusive", "old new", /blocked pay\.test/],
-  ["may have called out", { next: FAILS, blocked: null }, "inconclusive", "old new", /could not be read/],
+  [
+    "calls out",
+    { next: FAILS, blocked: ["pay.test"] },
+    "inconclusive",
+    "old new",
+    /blocked pay\.test/,
+  ],
+  [
+    "may have called out",
+    { next: FAILS, blocked: null },
+    "inconclusive",
+    "old new",
+    /could not be read/,
+  ],
   ["is new", { old: null, next: FAILS }, "inconclusive", "new", /no old version/],
-  ["was suspended", { old: { suspend: true }, next: FAILS }, "inconclusive", "new", /was suspended/],
+  [
+    "was suspended",
+    { old: { suspend: true }, next: FAILS },
+    "inconclusive",
+    "new",
+    /was suspended/,
+  ],
   ["is suspended", { next: { suspend: true } }, "inconclusive", "", /suspended/],
   ["is removed", { next: null }, "inconclusive", "", /removed/],
   ["is left out", { set: { workloads: "all,-report" } }, "inconclusive", "", /left out/],
@@ -124,13 +169,18 @@ test.each<[string, Case, string, string, RegExp]>([
 
 test("the old version ends before the probes start, and the new one starts after they stop", async () => {
   const { events } = await upgrade({});
-  const order = events.map(({ type }) => type).filter((type) => /^(?:cronjob\.(?:st|ran)|probes\.st)/.test(type));
+  const order = events
+    .map(({ type }) => type)
+    .filter((type) => /^(?:cronjob\.(?:st|ran)|probes\.st)/.test(type));
   const run = ["cronjob.starting", "cronjob.ran"];
   expect(order).toEqual([...run, "probes.started", "probes.stopped", ...run]);
 });
 
 test("after a rejected upgrade, the new version is not run", async () => {
-  expect(await upgrade({ rejection: "no" })).toMatchObject({ ran: "old", row: { isAdvisory: true } });
+  expect(await upgrade({ rejection: "no" })).toMatchObject({
+    ran: "old",
+    row: { isAdvisory: true },
+  });
 });
 
 test.each([
@@ -141,7 +191,9 @@ test.each([
     next: { concurrencyPolicy: "Forbid" },
     afterUpgrade: (kube) => {
       const annotations = { release: "scheduled", ends: "Complete", afterMs: String(afterMs) };
-      const ownerReferences = [{ apiVersion: "batch/v1", kind: "CronJob", name: "report", uid: "" }];
+      const ownerReferences = [
+        { apiVersion: "batch/v1", kind: "CronJob", name: "report", uid: "" },
+      ];
       kube.put("jobs", { metadata: { name: "report-1", namespace, annotations, ownerReferences } });
     },
   });
@@ -154,7 +206,10 @@ test.each([
 test("a stop removes the Job", async () => {
   const run = await upgrade({
     old: HANGS,
-    onEvent: at("cronjob.starting", ({ interrupt }) => void sleep(5000, NEVER).then(() => interrupt())),
+    onEvent: at(
+      "cronjob.starting",
+      ({ interrupt }) => void sleep(5000, NEVER).then(() => interrupt()),
+    ),
   });
   expect(run).toMatchObject({ exitCode: 130, ran: "old", left: [] });
 });
@@ -162,7 +217,10 @@ test("a stop removes the Job", async () => {
 test("after a kill, recover removes the Job, and Kubernetes would too", async () => {
   const points: ReturnType<typeof takePoint>[] = [];
   const run = await upgrade({
-    onEvent: at("cronjob.starting", (stage) => void sleep(1000, NEVER).then(() => points.push(takePoint(stage, "job")))),
+    onEvent: at(
+      "cronjob.starting",
+      (stage) => void sleep(1000, NEVER).then(() => points.push(takePoint(stage, "job"))),
+    ),
   });
   expect(listEvents(run, "cronjob.ran")).toHaveLength(2);
   for (const point of points) {

@@ -21,9 +21,15 @@ const namespace = "shop";
 type Script = (kube: FakeKube) => Promise<void>;
 
 function addUnreadyPod(kube: FakeKube): void {
-  const containerStatuses = [{ name: "app", ready: false, restartCount: 0, state: { running: {} } }];
+  const containerStatuses = [
+    { name: "app", ready: false, restartCount: 0, state: { running: {} } },
+  ];
   const status = { phase: "Running", containerStatuses };
-  kube.put("pods", { metadata: { name: "web", namespace }, spec: { nodeName: "a" }, status } as KubeObject);
+  kube.put("pods", {
+    metadata: { name: "web", namespace },
+    spec: { nodeName: "a" },
+    status,
+  } as KubeObject);
 }
 
 /** A hook whose pods fail with the Job controller's back-off. */
@@ -57,13 +63,20 @@ async function failAndDeleteHook(kube: FakeKube): Promise<void> {
 async function refusePods(kube: FakeKube): Promise<void> {
   const job = { metadata: { name: "seed", namespace }, spec: { backoffLimit: 6 } };
   const { uid } = kube.put("jobs", job).metadata;
-  const event = { reason: "FailedCreate", message: "violates PodSecurity", involvedObject: { uid } };
+  const event = {
+    reason: "FailedCreate",
+    message: "violates PodSecurity",
+    involvedObject: { uid },
+  };
   kube.put("events", { metadata: { name: "seed.1", namespace }, ...event });
   addUnreadyPod(kube);
 }
 
 async function failBarePod(kube: FakeKube): Promise<void> {
-  kube.put("pods", { metadata: { name: "once", namespace }, status: { phase: "Failed" } } as KubeObject);
+  kube.put("pods", {
+    metadata: { name: "once", namespace },
+    status: { phase: "Failed" },
+  } as KubeObject);
 }
 
 function openKube(): FakeKube {
@@ -93,7 +106,11 @@ function install(script: Script, stderr?: string) {
     const context = { kube, mask, failures, withinMs: 180_000, onProgress };
     const startedMs = monoMs();
     const over = new AbortController();
-    const waiting = awaitReady(context, { concerns: () => true, quietMs: Infinity }, over.signal).then(
+    const waiting = awaitReady(
+      context,
+      { concerns: () => true, quietMs: Infinity },
+      over.signal,
+    ).then(
       () => "ready",
       (error: unknown) => messageText(errorText(error)),
     );
@@ -123,7 +140,9 @@ test("an install names the SQL error above a long stack trace, masked", async ()
 
 test("the SQL error outlives a hook that helm deletes", async () => {
   const stderr = "Error: post-upgrade hooks failed: job migrate failed: BackoffLimitExceeded";
-  expect(messageText((await upgrade(failAndDeleteHook, stderr)).sqlError ?? "")).toContain(mask(SQL));
+  expect(messageText((await upgrade(failAndDeleteHook, stderr)).sqlError ?? "")).toContain(
+    mask(SQL),
+  );
   expect((await install(failAndDeleteHook, stderr)).hook).toContain(mask(SQL));
 });
 
@@ -153,7 +172,7 @@ test("so does an upgrade, in its progress and on its first screen", async () => 
     expect.stringMatching(/^waiting for demo\/web \(.*limit is 40 s.*upgradeWithin/),
   );
   const findings = judgeFindings(run.events);
-  expect(findings.filter(({ isAlwaysShown }) => isAlwaysShown).map(({ what }) => messageText(what))).toEqual([
-    expect.stringMatching(/waited 40 s for demo\/web.*upgradeWithin/),
-  ]);
+  expect(
+    findings.filter(({ isAlwaysShown }) => isAlwaysShown).map(({ what }) => messageText(what)),
+  ).toEqual([expect.stringMatching(/waited 40 s for demo\/web.*upgradeWithin/)]);
 });

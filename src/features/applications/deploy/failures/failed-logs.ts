@@ -72,7 +72,8 @@ async function readLog(
   if (answer === null || !isLog(answer)) return null;
   const { body } = answer;
   // The limit may cut a secret in two, which no mask would match.
-  const text = Buffer.byteLength(body) < MAX_BYTES ? body : body.slice(0, body.lastIndexOf("\n") + 1);
+  const text =
+    Buffer.byteLength(body) < MAX_BYTES ? body : body.slice(0, body.lastIndexOf("\n") + 1);
   const error = findErrorLine(lastLines(text, MAX_SAVED_LINES))?.type;
   return { pod: name, container: status.name, text, error };
 }

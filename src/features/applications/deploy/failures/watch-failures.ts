@@ -41,10 +41,13 @@ export async function watchFailures(kube: KubeClient, start: AbortSignal): Promi
       return inspected;
     },
     findFailedHook: (stderr) => {
-      const isAboutHook = /\bhooks? failed|\bfailed (?:pre|post)-|\b(?:job|pod) \S+ failed/i.test(stderr);
+      const isAboutHook = /\bhooks? failed|\bfailed (?:pre|post)-|\b(?:job|pod) \S+ failed/i.test(
+        stderr,
+      );
       const name = stderr.split(/[^\w.-]+/).find((word) => hooks.has(word));
       const hook = isAboutHook ? hooks.get(name ?? "") : undefined;
-      const [, message = "Failed"] = /\b(BackoffLimitExceeded|DeadlineExceeded)\b/.exec(stderr) ?? [];
+      const [, message = "Failed"] =
+        /\b(BackoffLimitExceeded|DeadlineExceeded)\b/.exec(stderr) ?? [];
       return hook && { ...hook, trouble: { type: "failed", message, isFinal: true } };
     },
   };

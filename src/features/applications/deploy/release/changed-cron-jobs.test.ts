@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
 import { compareCronJobs } from "./changed-cron-jobs.ts";
 
-const metadata = (name: string, version = "1") => ({ name, namespace: "shop", labels: { version } });
+const metadata = (name: string, version = "1") => ({
+  name,
+  namespace: "shop",
+  labels: { version },
+});
 
 function release({ image = "a", setting = "a", password = "a", other = "a", label = "1" }) {
   const envFrom = [{ configMapRef: { name: "settings", optional: true } }];
@@ -10,10 +14,20 @@ function release({ image = "a", setting = "a", password = "a", other = "a", labe
   const spec = { jobTemplate: { spec: { template } } };
   return [
     { apiVersion: "batch/v1", kind: "CronJob", metadata: metadata("report", label), spec },
-    { apiVersion: "v1", kind: "ConfigMap", metadata: metadata("settings", label), data: { setting } },
+    {
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: metadata("settings", label),
+      data: { setting },
+    },
     { apiVersion: "v1", kind: "Secret", metadata: metadata("login"), stringData: { password } },
     { apiVersion: "v1", kind: "ConfigMap", metadata: metadata("login"), data: { other } },
-    { apiVersion: "example.test/v1", kind: "CronJob", metadata: metadata("alike"), spec: { other } },
+    {
+      apiVersion: "example.test/v1",
+      kind: "CronJob",
+      metadata: metadata("alike"),
+      spec: { other },
+    },
   ];
 }
 

@@ -44,7 +44,9 @@ export function compareCronJobs(
   return [...new Set(names)].flatMap((name) => {
     const key = `CronJob ${name}`;
     const [old, now] = [earlier.get(key), later.get(key)];
-    const inputs = (now ? listInputs(now) : []).filter((each) => differs(`${each.kind} ${each.name}`));
+    const inputs = (now ? listInputs(now) : []).filter((each) =>
+      differs(`${each.kind} ${each.name}`),
+    );
     return differs(key) || inputs.length > 0 ? [{ name, old, now, inputs }] : [];
   });
 }
@@ -78,5 +80,7 @@ function indexByKind(objects: readonly KubeObject[]): ReadonlyMap<string, KubeOb
 
 function readContent(object: KubeObject | undefined): string {
   const fields = ["spec", "data", "stringData", "binaryData"];
-  return object === undefined ? "" : stableStringify(fields.map((key) => ownField(object, key) ?? {}));
+  return object === undefined
+    ? ""
+    : stableStringify(fields.map((key) => ownField(object, key) ?? {}));
 }

@@ -123,16 +123,28 @@ test.each<[string, Waiting, Waiting, boolean]>([
   ["a workload that lacks a column", logging("schema", crashing(9)), STARTING, false],
   ["a refused connection", logging("dependency", migration(9)), STARTING, false],
   ["no error", logging(undefined, migration(9)), STARTING, false],
-])("beside an unready neighbour, %s is hopeless or not", (_name, failing, neighbour, isHopeless) => {
-  expect(trackHopeless()([neighbour, failing], OBJECTS, 60_000)).toEqual(isHopeless ? [failing] : []);
-});
+])(
+  "beside an unready neighbour, %s is hopeless or not",
+  (_name, failing, neighbour, isHopeless) => {
+    expect(trackHopeless()([neighbour, failing], OBJECTS, 60_000)).toEqual(
+      isHopeless ? [failing] : [],
+    );
+  },
+);
 
 test.each([
   ["violates PodSecurity", 1],
   ['serviceaccount "web" not found', 0],
-])("a pod that is refused with %j is given up beside an unready neighbour, or not", (message, count) => {
-  const trouble = { type: "creation", message, isFinal: false } as const;
-  const waiting = [STARTING, { ...blocked("creation"), pod: undefined, trouble }];
-  const find = trackHopeless();
-  expect([1000, 31_000, 31_001].map((nowMs) => find(waiting, OBJECTS, nowMs).length)).toEqual([0, 0, count]);
-});
+])(
+  "a pod that is refused with %j is given up beside an unready neighbour, or not",
+  (message, count) => {
+    const trouble = { type: "creation", message, isFinal: false } as const;
+    const waiting = [STARTING, { ...blocked("creation"), pod: undefined, trouble }];
+    const find = trackHopeless();
+    expect([1000, 31_000, 31_001].map((nowMs) => find(waiting, OBJECTS, nowMs).length)).toEqual([
+      0,
+      0,
+      count,
+    ]);
+  },
+);

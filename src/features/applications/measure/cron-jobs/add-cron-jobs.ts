@@ -26,7 +26,10 @@ export function addCronJobs(opinion: Opinion, collected: Collected): Opinion {
           verdict === "missed" ? [{ verdict, text: because, isItemized: true }] : [],
         ),
     },
-    notChecked: [...(opinion.notChecked ?? []), { kind: "object", of: "CronJob", names: unchecked }],
+    notChecked: [
+      ...(opinion.notChecked ?? []),
+      { kind: "object", of: "CronJob", names: unchecked },
+    ],
     listDrafts: (steps) => [
       ...(opinion.listDrafts?.(steps) ?? []),
       ...all.map((each) => draftRow(each, nameRow(each))),
@@ -65,7 +68,10 @@ function draftRow({ verdict, measured, because, isInTrouble }: JudgedCronJob, na
   };
 }
 
-function recordRow({ verdict, measured, because }: JudgedCronJob, name: string): WorkloadResult<Text> {
+function recordRow(
+  { verdict, measured, because }: JudgedCronJob,
+  name: string,
+): WorkloadResult<Text> {
   return {
     name,
     kind: "CronJob",

@@ -55,8 +55,11 @@ function describeSkip({ cronJob, skipped }: CronJobChanged): Result {
         say`CronJob not run; the release is not healthy`,
         say`CronJob ${cronJob} was not run, because the new release did not go through or did not recover.`,
       );
-    case undefined:
-      return row(say`CronJob not run; the drill ended`, say`The drill ended before CronJob ${cronJob} had run.`);
+    default:
+      return row(
+        say`CronJob not run; the drill ended`,
+        say`The drill ended before CronJob ${cronJob} had run.`,
+      );
   }
 }
 
@@ -64,7 +67,9 @@ function judgeRun(changed: CronJobChanged, now: CronJobRan, old: CronJobRan | un
   const { cronJob } = changed;
   const { status, tookMs, limitMs, problem, sqlError } = now;
   const explain = (result: Text): Text =>
-    [problem && sentence(problem), sqlError].filter((each) => each !== undefined).reduce<Text>(joinSentences, result);
+    [problem && sentence(problem), sqlError]
+      .filter((each) => each !== undefined)
+      .reduce<Text>(joinSentences, result);
   const [took, limit] = [formatDuration(tookMs), formatDuration(limitMs)];
   if (status === "succeeded")
     return {
@@ -81,7 +86,10 @@ function judgeRun(changed: CronJobChanged, now: CronJobRan, old: CronJobRan | un
   const [figure, what] =
     status === "failed"
       ? [say`CronJob failed`, say`CronJob ${cronJob} failed on the new release`]
-      : [say`CronJob took over ${limit}`, say`CronJob ${cronJob} did not finish within ${limit} on the new release`];
+      : [
+          say`CronJob took over ${limit}`,
+          say`CronJob ${cronJob} did not finish within ${limit} on the new release`,
+        ];
   const doubt = findDoubt(changed, now, old);
   if (doubt !== null)
     return {
@@ -103,7 +111,8 @@ function findDoubt(
   { status, limitMs, blocked = [] }: CronJobRan,
   old: CronJobRan | undefined,
 ): Text | null {
-  if (blocked !== null && blocked.length > 0) return say`the seal blocked ${abbreviateList(blocked)}`;
+  if (blocked !== null && blocked.length > 0)
+    return say`the seal blocked ${abbreviateList(blocked)}`;
   if (change === "added") return say`it has no old version`;
   if (wasSuspended) return say`its old version was suspended`;
   if (old === undefined || old.status === "unjudged") return say`its old version was not run`;

@@ -43,10 +43,7 @@ export function assessReleaseOutcome(collected: Collected, evidence: Evidence): 
   const note = { kind: "caveat", subject: say`Note`, verdict: null, isAlwaysShown: true } as const;
   return {
     remarks,
-    listDrafts: () => [
-      ...notes.map((what) => ({ ...note, what })),
-      ...steps.flatMap(draftFailure),
-    ],
+    listDrafts: () => [...notes.map((what) => ({ ...note, what })), ...steps.flatMap(draftFailure)],
     explainEffect: (effect) => {
       const own = steps.find((step) => step.effect === effect)?.effect;
       return own ? sentence(recordedText(own.because, own.message)) : null;

@@ -21,7 +21,10 @@ const UNREADABLE_MS = 30_000;
 
 /** Presents Jobs as those of a release, because `listWaiting` skips a CronJob's. */
 export function asReleaseJobs(jobs: readonly Job[], pods: readonly Pod[]): ClusterObjects {
-  const unowned = jobs.map((job) => ({ ...job, metadata: { ...job.metadata, ownerReferences: [] } }));
+  const unowned = jobs.map((job) => ({
+    ...job,
+    metadata: { ...job.metadata, ownerReferences: [] },
+  }));
   return { workloads: [], replicaSets: [], jobs: unowned, pods, areNodesReady: true };
 }
 
@@ -37,13 +40,17 @@ export async function followJob(
   const startedMs = monoMs();
   const findHopeless = trackHopeless();
   const read = () =>
-    Promise.all([kube.get<Job>("jobs", name, { namespace }, signal), listJobPods(kube, own, signal)]);
+    Promise.all([
+      kube.get<Job>("jobs", name, { namespace }, signal),
+      listJobPods(kube, own, signal),
+    ]);
   const check = async (): Promise<JobEnding | undefined> => {
     const [job, pods] = await retryRead(read, signal, UNREADABLE_MS);
     const tookMs = Math.round(monoMs() - startedMs);
     if (job === null)
       return { status: "unjudged", tookMs, problem: say`its Job was deleted before it finished` };
-    if (findJobEnd(job.status?.conditions)?.type === "Complete") return { status: "succeeded", tookMs };
+    if (findJobEnd(job.status?.conditions)?.type === "Complete")
+      return { status: "succeeded", tookMs };
     const objects = asReleaseJobs([job], pods);
     const waiting = await failures.inspect(listWaiting(objects), pods, signal);
     const [hopeless] = findHopeless(waiting, objects, tookMs);

@@ -16,7 +16,11 @@ import { orUnknown } from "../../../../util/attempt.ts";
 import { parseDuration } from "../../../../util/duration.ts";
 import type { CronJobChanged } from "../../core/cron-job-records.ts";
 import { isReleaseStep, readReleaseAct } from "../../core/release-acts.ts";
-import { type CronJobChange, compareCronJobs, isSuspended } from "../../deploy/release/changed-cron-jobs.ts";
+import {
+  type CronJobChange,
+  compareCronJobs,
+  isSuspended,
+} from "../../deploy/release/changed-cron-jobs.ts";
 import { showsNoRecovery } from "../observe-team-checks.ts";
 import { readCronJobs, readSharedInputs } from "./read-cron-jobs.ts";
 import type { CronJobContext } from "./run-cron-job.ts";
@@ -63,7 +67,12 @@ export function observeCronJobs(
       if (showsNoRecovery(event)) isBack = false;
     },
     start: ({ journal, stop }) => {
-      const context = { kube, journal, limitMs: settings.limitMs, watchSeal: isSealed ? watchSeal : undefined };
+      const context = {
+        kube,
+        journal,
+        limitMs: settings.limitMs,
+        watchSeal: isSealed ? watchSeal : undefined,
+      };
       let before: readonly KubeObject[] | null = null;
       return {
         beforeGuards: async () => {
@@ -76,7 +85,8 @@ export function observeCronJobs(
         afterRecovery: async () => {
           const after = before && (await readOrWarn(kube, journal, stop.byUser));
           if (before === null || after === null) return;
-          const findSkip = (change: CronJobChange) => findReasonToSkip(change, settings, isNew && isBack);
+          const findSkip = (change: CronJobChange) =>
+            findReasonToSkip(change, settings, isNew && isBack);
           await runNewVersions(compareCronJobs(before, after), findSkip, context, stop.byUser);
         },
       };

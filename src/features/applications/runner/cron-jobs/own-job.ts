@@ -54,7 +54,9 @@ export function buildJob({ metadata: owner, spec }: CronJob, name: string, limit
       labels: { ...metadata?.labels, ...label },
       annotations: { ...metadata?.annotations, "cronjob.kubernetes.io/instantiate": "manual" },
       // As its controller, a CronJob that keeps no history would delete the Job before it is read.
-      ownerReferences: [{ apiVersion: "batch/v1", kind: "CronJob", name: owner.name, uid: owner.uid ?? "" }],
+      ownerReferences: [
+        { apiVersion: "batch/v1", kind: "CronJob", name: owner.name, uid: owner.uid ?? "" },
+      ],
     },
     spec: jobSpec,
   };

@@ -4,7 +4,12 @@
 import type { ChangedObject } from "../../../../core/application/release.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { isBeingDeleted } from "../../../../core/kube/deletion.ts";
-import { KUBE_RESOURCES, type KubeObject, type KubeResource, type Pod } from "../../../../core/kube/objects.ts";
+import {
+  KUBE_RESOURCES,
+  type KubeObject,
+  type KubeResource,
+  type Pod,
+} from "../../../../core/kube/objects.ts";
 import { ownerKind } from "../../../../core/kube/pod-owner.ts";
 import { isLive } from "../../../../core/kube/pod-status.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
@@ -19,7 +24,9 @@ export async function readCronJobs(
     const { items } = await retryRead(() => kube.list(resource, {}, signal), signal);
     // The items of a list have no kind.
     const { kind } = KUBE_RESOURCES[resource];
-    return items.filter((each) => !isBeingDeleted(each)).map((each) => ({ ...each, apiVersion, kind }));
+    return items
+      .filter((each) => !isBeingDeleted(each))
+      .map((each) => ({ ...each, apiVersion, kind }));
   };
   const cronJobs = await list("cronjobs.batch", "batch/v1");
   if (cronJobs.length === 0) return [];

@@ -8,7 +8,8 @@ import type { CronJobStarting } from "../../core/cron-job-records.ts";
 import { locateJob, removeJob } from "./own-job.ts";
 
 export const recoverJobs: RecoveryHooks = {
-  describePending: (events) => listJobs(events).map(({ job }) => say`remove Job ${job}, if it still exists`),
+  describePending: (events) =>
+    listJobs(events).map(({ job }) => say`remove Job ${job}, if it still exists`),
   afterCleanUp: async ({ events, left }, { target }) => {
     for (const each of listJobs(events))
       if (target.kube !== null)

@@ -40,7 +40,8 @@ export async function runCronJob(
     void appendIfPossible(journal, { type: "note", data: { kind, ...recordField("text", text) } });
   journal.append({ type: "cronjob.starting", data: starting });
   // Undefined if the seal doesn't matter, and null if it can't be watched.
-  const readBlocked = release === "new" ? watchSeal && (await orUnknown(watchSeal(signal))) : undefined;
+  const readBlocked =
+    release === "new" ? watchSeal && (await orUnknown(watchSeal(signal))) : undefined;
   try {
     const ending = await withProgress(
       (line) => note("evidence", line),
@@ -48,7 +49,11 @@ export async function runCronJob(
     ).catch((error: unknown): JobEnding => {
       signal.throwIfAborted();
       if (!(error instanceof FiredrillError)) throw error;
-      return { status: "unjudged", tookMs: 0, problem: say`Firedrill could not run it: ${errorSummary(error)}` };
+      return {
+        status: "unjudged",
+        tookMs: 0,
+        problem: say`Firedrill could not run it: ${errorSummary(error)}`,
+      };
     });
     const isInDoubt = ending.status !== "succeeded" && readBlocked !== undefined;
     const seal = isInDoubt && { blocked: readBlocked && (await orUnknown(readBlocked())) };

@@ -32,14 +32,19 @@ export async function awaitTurn(
   const startedMs = monoMs();
   const findHopeless = trackHopeless();
   const read = () =>
-    Promise.all([kube.list<Job>("jobs", { namespace }, signal), kube.list<Pod>("pods", { namespace }, signal)]);
+    Promise.all([
+      kube.list<Job>("jobs", { namespace }, signal),
+      kube.list<Pod>("pods", { namespace }, signal),
+    ]);
   const check = async (): Promise<boolean | undefined> => {
     const [jobs, { items }] = await retryRead(read, signal);
     const running = jobs.items.filter(
       (job) => isOwnedBy(job, "CronJob", name) && findJobEnd(job.status?.conditions) === undefined,
     );
     if (running.length === 0) return true;
-    const pods = items.filter((pod) => running.some((job) => isOwnedBy(pod, "Job", job.metadata.name)));
+    const pods = items.filter((pod) =>
+      running.some((job) => isOwnedBy(pod, "Job", job.metadata.name)),
+    );
     const objects = asReleaseJobs(running, pods);
     const waitedMs = monoMs() - startedMs;
     const end = { spec: { activeDeadlineSeconds: 1 } };
@@ -61,7 +66,16 @@ export async function holdTurn(
   signal: AbortSignal,
 ): Promise<void> {
   const own = { apiVersion: "batch/v1", kind: "Job", namespace, name: job.name, uid: job.uid };
-  const now = await retryRead(() => kube.get<CronJob>("cronjobs.batch", name, { namespace }, signal), signal);
+  const now = await retryRead(
+    () => kube.get<CronJob>("cronjobs.batch", name, { namespace }, signal),
+    signal,
+  );
   const status = { active: [...(now?.status?.active ?? []), own] };
-  await kube.patch("cronjobs.batch", name, { status }, { namespace, subresource: "status" }, signal);
+  await kube.patch(
+    "cronjobs.batch",
+    name,
+    { status },
+    { namespace, subresource: "status" },
+    signal,
+  );
 }

@@ -99,7 +99,10 @@ export async function openReleases(
   };
 }
 
-function listChangingCronJobs(from: readonly Rendered[], to: readonly Rendered[]): readonly string[] {
+function listChangingCronJobs(
+  from: readonly Rendered[],
+  to: readonly Rendered[],
+): readonly string[] {
   return compareCronJobs([...indexObjects(from).values()], [...indexObjects(to).values()]).flatMap(
     ({ name, old, now }) => (old && now && !isSuspended(now) ? [name] : []),
   );

@@ -1,7 +1,12 @@
 import { expect, test } from "vitest";
 import { parseAllowedHost } from "../../../../../core/application/allowed-host.ts";
-import { isOutsideName,
-  readBlockedNames, writeAddressRules, writeCorefile, writeLookupRules } from "./rules.ts";
+import {
+  isOutsideName,
+  readBlockedNames,
+  writeAddressRules,
+  writeCorefile,
+  writeLookupRules,
+} from "./rules.ts";
 
 const API = { host: "api.acme.test", port: 443, addresses: ["192.0.2.1", "192.0.2.2"] };
 

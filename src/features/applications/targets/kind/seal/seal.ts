@@ -237,7 +237,9 @@ export async function watchBlocked(
   cluster: string,
   signal: AbortSignal,
 ): Promise<() => Promise<readonly string[]>> {
-  const nodes = (await kindContainers(cluster, signal)).filter(({ role }) => role !== "load-balancer");
+  const nodes = (await kindContainers(cluster, signal)).filter(
+    ({ role }) => role !== "load-balancer",
+  );
   await Promise.all(nodes.map((node) => call(node, ["forget_blocked", "recent"], signal)));
   const startedMs = monoMs();
   const readLog = async ({ metadata }: Pod): Promise<string> => {
@@ -250,7 +252,9 @@ export async function watchBlocked(
   return async () => {
     const servers = await retryRead(() => kube.list<Pod>("pods", DNS_PODS, signal), signal);
     const logs = await Promise.all(servers.items.filter(isPodRunning).map(readLog));
-    const addresses = await Promise.all(nodes.map((node) => call(node, ["print_blocked", "recent"], signal)));
+    const addresses = await Promise.all(
+      nodes.map((node) => call(node, ["print_blocked", "recent"], signal)),
+    );
     const names = readBlockedNames(logs.join("\n")).filter(isOutsideName);
     return [...new Set([...names, ...readCalls(addresses)])];
   };
@@ -258,7 +262,9 @@ export async function watchBlocked(
 
 /** Docker's own resolver is blocked too, when it asks its upstream servers for a stopped node. */
 function readCalls(printed: readonly (string | null)[]): readonly string[] {
-  return printed.flatMap((lines) => lines?.match(/.+/g) ?? []).filter((each) => !each.endsWith(":53"));
+  return printed
+    .flatMap((lines) => lines?.match(/.+/g) ?? [])
+    .filter((each) => !each.endsWith(":53"));
 }
 
 async function call(
