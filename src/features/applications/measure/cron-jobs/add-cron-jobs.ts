@@ -13,9 +13,9 @@ import { type JudgedCronJob, judgeCronJobs } from "./judge-cron-job.ts";
 export function addCronJobs(opinion: Opinion, collected: Collected): Opinion {
   const all = judgeCronJobs(collected);
   if (all.length === 0) return opinion;
-  const taken = listWatched(collected).map(({ traits }) => traits.name);
+  const taken = new Set(listWatched(collected).map(({ traits }) => traits.name));
   const nameRow = ({ cronJob }: JudgedCronJob): string =>
-    taken.includes(cronJob) ? `${cronJob}.cronjob` : cronJob;
+    taken.has(cronJob) ? `${cronJob}.cronjob` : cronJob;
   const unchecked = all.filter(({ verdict }) => verdict === null).map(({ cronJob }) => cronJob);
   return {
     ...opinion,

@@ -38,7 +38,7 @@ export function judgeCronJobs({ entries }: Pick<Collected, "entries">): readonly
 
 function describeSkip({ cronJob, skipped }: CronJobChanged): Result {
   const row = (measured: Text, because: Text): Result => ({ verdict: null, measured, because });
-  switch (skipped) {
+  switch (skipped ?? "ended") {
     case "removed":
       return row(say`CronJob removed`, say`The release removed CronJob ${cronJob}.`);
     case "suspended":
@@ -55,7 +55,7 @@ function describeSkip({ cronJob, skipped }: CronJobChanged): Result {
         say`CronJob not run; the release is not healthy`,
         say`CronJob ${cronJob} was not run, because the new release did not go through or did not recover.`,
       );
-    default:
+    case "ended":
       return row(
         say`CronJob not run; the drill ended`,
         say`The drill ended before CronJob ${cronJob} had run.`,
