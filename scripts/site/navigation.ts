@@ -57,6 +57,7 @@ export const NAVIGATION: Navigation = {
     "Images, stand-ins and the seal": "docs/reference/deploying.md",
     "Limits for single workloads": "docs/reference/limits.md",
     "Your own requests": "docs/reference/requests.md",
+    "Failed releases and CronJobs": "docs/reference/releases.md",
     "Readiness checks": "docs/reference/checks.md",
     Errors: "docs/reference/errors.md",
     "Errors and secrets in reports": "docs/reference/evidence.md",
