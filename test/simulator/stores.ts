@@ -10,6 +10,7 @@ import { WRITE } from "../../src/core/probe.ts";
 import type { RunEvent } from "../../src/core/records/event.ts";
 import type { Target } from "../../src/core/target/target.ts";
 import { shareStores } from "../../src/features/applications/app/share-stores.ts";
+import type { StoreTables, TablesRequest } from "../../src/features/databases/core/store-tables.ts";
 import type { StoreAccess, StoreWriter } from "../../src/features/databases/core/store-writer.ts";
 import { compareDataLedger } from "../../src/features/databases/probes/ledger/compare.ts";
 import { foldRun } from "../../src/measure/fold/fold.ts";
@@ -33,6 +34,8 @@ export interface StoreScenario {
   /** One for each check. Later ones are intact. */
   readonly readings?: readonly Reading[];
   readonly startError?: Error;
+  /** Makes the store a PostgreSQL, whose tables these are. */
+  readonly tables?: (request: TablesRequest) => StoreTables;
   readonly kind?: "deployments" | "statefulsets";
   readonly type?: string;
   /** The runner sees Redis in its pods too. Otherwise only its port suggests a store. */
@@ -90,7 +93,7 @@ export async function runWithStore(names: readonly string[], scenario: StoreScen
   };
   const target: Target = {
     ...opened,
-    ...(scenario.showsImage && { kube: opened.kube && withRedis(opened.kube) }),
+    ...(scenario.showsImage && { kube: opened.kube && withServer(opened.kube, scenario) }),
     facts: async (signal) => ({
       ...(await opened.facts(signal)),
       ...(deployed && { deployed: { sources: [{ ...source, podOwners: deployed }], images: [] } }),
@@ -98,7 +101,7 @@ export async function runWithStore(names: readonly string[], scenario: StoreScen
   };
   const { openStoreWriter, ...seen } = fakeWriter(scenario);
   await using shared = await shareStores(
-    { ...target, type, kube: opened.kube && withRedis(opened.kube) },
+    { ...target, type, kube: opened.kube && withServer(opened.kube, scenario) },
     playbooks,
     {
       options: { podOwner: "suite-aaaaaa", adapters: { openStoreWriter } },
@@ -131,8 +134,12 @@ export async function runWithStore(names: readonly string[], scenario: StoreScen
 }
 
 /** The model's pods have no containers, and its endpoints name no pods. */
-function withRedis(kube: KubeClient): KubeClient {
-  const containers = [{ name: "app", image: "redis:7", args: ["--requirepass", "opensesame"] }];
+function withServer(kube: KubeClient, { tables }: StoreScenario): KubeClient {
+  const containers = [
+    tables === undefined
+      ? { name: "app", image: "redis:7", args: ["--requirepass", "opensesame"] }
+      : { name: "app", image: "postgres:17", env: [{ name: "PGPORT", value: "6379" }] },
+  ];
   const dress = (pod: Pod): Pod =>
     pod.metadata.name.startsWith("queue") ? { ...pod, spec: { ...pod.spec, containers } } : pod;
   const list = async (...args: Parameters<KubeClient["list"]>) => {
@@ -143,7 +150,7 @@ function withRedis(kube: KubeClient): KubeClient {
   return { ...kube, list: list as KubeClient["list"] };
 }
 
-function fakeWriter({ readings = [], startError }: StoreScenario) {
+function fakeWriter({ readings = [], startError, tables }: StoreScenario) {
   const calls: string[] = [];
   const updates: (StoreAccess | null)[] = [];
   const addresses = new Map<string, string | null | undefined>();
@@ -180,6 +187,11 @@ function fakeWriter({ readings = [], startError }: StoreScenario) {
         problem: complete ? null : "wrong password",
         ...compareDataLedger(writes, complete ? found : null, false, 100),
       };
+    },
+    readTables: async (_store, request) => {
+      calls.push(request.countsRows ? "count tables" : "list tables");
+      if (tables === undefined) throw new Error("Redis has no tables");
+      return tables(request);
     },
     [Symbol.asyncDispose]: async () => void calls.push("close"),
   };

@@ -1,6 +1,7 @@
 // Types for the writer: a pod that writes numbered rows to a deployed application's stores (its
 // databases and caches) over all runs of one command, to count lost writes.
 import type { DataLedgerCheck } from "../../../core/data/data-ledger.ts";
+import type { StoreTables, TablesRequest } from "./store-tables.ts";
 
 /** The kinds of store that Firedrill can write to. `mysql` includes MariaDB, and `redis` Valkey. */
 export type StoreEngine = "postgres" | "mysql" | "redis";
@@ -43,4 +44,10 @@ export interface StoreWriter extends AsyncDisposable {
    * that each loss is counted once.
    */
   readonly check: (store: string, signal: AbortSignal) => Promise<DataLedgerCheck>;
+  /** Reads the application's own tables in a SQL store. Throws if the store can't be reached. */
+  readonly readTables: (
+    store: string,
+    request: TablesRequest,
+    signal: AbortSignal,
+  ) => Promise<StoreTables>;
 }

@@ -23,6 +23,7 @@ export function createWriterAgent(silenceMs: number, patienceMs = CHECK_WITHIN_M
     const ledger = ledgers.get(store);
     if (ledger === undefined) throw createError("USAGE", say`no rows were written to "${store}"`);
     if (question.op === "check") return { check: await ledger.check(id, question.received) };
+    if (question.op === "tables") return { tables: await ledger.readTables(question.request) };
     ledger.update(id, question.access);
     if (question.op === "start") await ledger.start();
     return {};

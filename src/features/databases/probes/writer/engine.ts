@@ -3,6 +3,7 @@
 import type { Socket } from "node:net";
 import type { Replication } from "../../../../core/data/data-ledger.ts";
 import type { Text } from "../../../../text/say.ts";
+import type { Query } from "../../clients/session.ts";
 import type { StoreLogin } from "../../core/store-writer.ts";
 
 /** What a server says about itself and this connection. */
@@ -17,6 +18,8 @@ export interface Identity {
 }
 
 export interface StoreSession {
+  /** Absent unless the store speaks SQL. */
+  readonly query?: Query;
   readonly identify: () => Promise<Identity>;
   readonly replication: () => Promise<Replication>;
   /** Applies the refusals, creates our place if it is missing, and returns how to write a row. */

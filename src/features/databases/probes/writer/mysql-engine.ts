@@ -45,6 +45,7 @@ export function mysqlEngine(id: string): WriterEngine {
       });
       return {
         ...rows,
+        query: ask,
         logOut,
         identify: () => identify(ask),
         prepare: async (accept) => {

@@ -15,7 +15,8 @@ const NO_DATABASE = "3D000";
 const NO_HBA_ENTRY = "28000";
 const NO_TABLE_OR_SCHEMA = ["42P01", "3F000"];
 
-export function postgresEngine(id: string): WriterEngine {
+/** With `onlyDatabase`, a login goes to that database or fails. */
+export function postgresEngine(id: string, onlyDatabase: string | null = null): WriterEngine {
   const rowsOn = sqlRows(id);
   /** The database that has the rows, whichever a later login names. */
   let home: string | null = null;
@@ -33,6 +34,7 @@ export function postgresEngine(id: string): WriterEngine {
     });
     return {
       ...rows,
+      query,
       logOut,
       identify: () => identify(ask),
       prepare: async (accept) => {
@@ -55,14 +57,15 @@ export function postgresEngine(id: string): WriterEngine {
     isRefusal: (error) => postgres.meaning(error) !== null,
     logIn: async (dial, login, hasTls) => {
       const user = login.user ?? "postgres";
-      const named = login.database ?? user;
+      const named = onlyDatabase ?? login.database ?? user;
       const common = {
         user,
         password: login.password ?? "",
         host: "localhost",
         tls: hasTls ? UNVERIFIED_TLS : null,
       };
-      for (const database of new Set([home ?? named, named, "postgres"])) {
+      const databases = onlyDatabase === null ? [home ?? named, named, "postgres"] : [named];
+      for (const database of new Set(databases)) {
         const session = await postgres
           .logIn(await dial(), { ...common, database })
           .catch(onCode([NO_DATABASE], null));

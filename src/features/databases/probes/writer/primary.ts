@@ -21,10 +21,10 @@ export interface Primary {
   readonly requireSingle: (access: StoreAccess, signal: AbortSignal) => Promise<void>;
 }
 
-export function followPrimary(visit: Visit): Primary {
+export function followPrimary(visit: Visit, withinMs = VISIT_WITHIN_MS): Primary {
   let lastHost = "";
   const visitBriefly: Visit = async (access, host, work, signal) => {
-    using limit = deadline(say`a write`, VISIT_WITHIN_MS, signal);
+    using limit = deadline(say`a write`, withinMs, signal);
     return await visit(access, host, work, limit.signal);
   };
   return {

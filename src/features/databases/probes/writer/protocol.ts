@@ -3,6 +3,7 @@
 import type { DataLedgerCheck } from "../../../../core/data/data-ledger.ts";
 import type { ErrorCode } from "../../../../core/errors.ts";
 import type { Message, Text } from "../../../../text/say.ts";
+import type { StoreTables, TablesRequest } from "../../core/store-tables.ts";
 import type { StoreAccess } from "../../core/store-writer.ts";
 
 export const CHECK_WITHIN_MS = 15_000;
@@ -19,6 +20,7 @@ export type Question =
   | (AboutStore & { readonly op: "update"; readonly access: StoreAccess | null })
   /** `received` is the last check whose reply arrived. A loss is repeated until one does. */
   | (AboutStore & { readonly op: "check"; readonly received: number | null })
+  | (AboutStore & { readonly op: "tables"; readonly request: TablesRequest })
   | { readonly op: "clean" };
 
 export interface Load {
@@ -28,6 +30,7 @@ export interface Load {
 
 export interface Reply {
   readonly check?: DataLedgerCheck;
+  readonly tables?: StoreTables;
   readonly error?: {
     readonly code: ErrorCode;
     readonly said: Message;

@@ -58,6 +58,11 @@ export function remoteWriter(send: Ask): StoreWriter {
       received.set(store, id);
       return check;
     },
+    readTables: async (store, request, signal) => {
+      const { tables } = await ask({ op: "tables", id: ++lastId, store, request }, signal);
+      if (tables === undefined) throw createError("USAGE", say`no rows were written to "${store}"`);
+      return tables;
+    },
     [Symbol.asyncDispose]: async () => {
       pings[Symbol.dispose]();
       ended.abort();

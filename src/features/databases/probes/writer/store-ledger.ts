@@ -9,8 +9,10 @@ import { bestEffort } from "../../../../util/attempt.ts";
 import { deadline, sleep } from "../../../../util/clock.ts";
 import { stableStringify } from "../../../../util/json.ts";
 import { randomHex } from "../../../../util/random.ts";
+import type { StoreTables, TablesRequest } from "../../core/store-tables.ts";
 import type { StoreAccess, StoreEngine } from "../../core/store-writer.ts";
 import { compareDataLedger, type DataLedgerWrite, findLongestPause } from "../ledger/compare.ts";
+import { createTableReader } from "../tables/table-reader.ts";
 import type { StoreSession } from "./engine.ts";
 import { mysqlEngine } from "./mysql-engine.ts";
 import { postgresEngine } from "./postgres-engine.ts";
@@ -26,6 +28,7 @@ export interface StoreLedger {
   readonly update: (id: number, access: StoreAccess | null) => void;
   readonly start: () => Promise<void>;
   readonly check: (id: number, received: number | null) => Promise<DataLedgerCheck>;
+  readonly readTables: (request: TablesRequest) => Promise<StoreTables>;
   readonly clean: () => Promise<void>;
 }
 
@@ -37,6 +40,7 @@ export function openStoreLedger(
   const engine = ENGINES[kind](randomHex(4));
   const primary = followPrimary(createVisitor(engine));
   const log = createWriteLog(engine);
+  const readTables = createTableReader();
   const ended = new AbortController();
   const lostByCheck = new Map<number | null, readonly DataLedgerWrite[]>();
   let access: StoreAccess | null = null;
@@ -45,14 +49,16 @@ export function openStoreLedger(
   let replication: Replication | null = null;
   let writing: Promise<void> | undefined;
 
+  const requireAccess = (): StoreAccess => {
+    if (access !== null) return access;
+    throw createError("NOTHING_PICKED", say`no Service leads only to the store's pods`);
+  };
   const onOnlyPrimary = <T>(
     work: (session: StoreSession, accept: readonly string[]) => Promise<T>,
     mayPass: (error: unknown) => boolean,
   ): Promise<T> =>
     keepTrying(patienceMs, mayPass, ended.signal, async (signal) => {
-      const now = access;
-      if (now === null)
-        throw createError("NOTHING_PICKED", say`no Service leads only to the store's pods`);
+      const now = requireAccess();
       await primary.requireSingle(now, signal);
       return primary.use(now, (session) => work(session, now.accept), signal);
     });
@@ -109,6 +115,7 @@ export function openStoreLedger(
         };
       }
     },
+    readTables: (request) => readTables(requireAccess(), request, ended.signal),
     clean: async () => {
       ended.abort();
       await writing;
