@@ -48,7 +48,7 @@ export interface RunHooks {
   ) => Promise<RunReferee>;
   /** The probes have started. */
   readonly beforeBaseline?: (instruments: ResourceStack) => Promise<void>;
-  /** Spans one operation, but never an undo. A run has at most one such watch. */
+  /** Spans one operation, but never an undo. Watches end in the reverse order of their start. */
   readonly watchOp?: (
     op: Op,
     step: string,

@@ -1,6 +1,7 @@
 // Builds the `StepContext` that every step of a run is given, once the probes and watches have
 // started.
 import { sleep } from "../../util/clock.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { makeConcludeRecovery } from "../conclude.ts";
 import { holdBetween } from "../settle.ts";
 import type { StepContext } from "../steps/context.ts";
@@ -68,7 +69,9 @@ export function createStepContext(
     siteObserver: referee?.steps,
     whyKeep: referee?.whyKeep,
     watchOp: (op, step, within) =>
-      hooks.find((each) => each.watchOp)?.watchOp?.(op, step, measure.live, within),
+      hooks.some((each) => each.watchOp)
+        ? startOpWatches(hooks, op, step, measure.live, within)
+        : undefined,
     findHistory: hooks.find((each) => each.findHistory)?.findHistory,
     isFinalProof: (proof) => hooks.some((each) => each.isFinalProof?.(proof) === true),
     settled: [],
@@ -78,4 +81,16 @@ export function createStepContext(
     keyFollowers: measure.keyFollowers,
     checkContext: (expectation) => measure.checkContext(expectation, outputs),
   };
+}
+
+async function startOpWatches(
+  hooks: readonly RunHooks[],
+  ...args: Parameters<NonNullable<RunHooks["watchOp"]>>
+): Promise<AsyncDisposable> {
+  await using watches = resourceStack();
+  for (const each of hooks) {
+    const watch = await each.watchOp?.(...args);
+    if (watch !== undefined) watches.use(watch);
+  }
+  return { [Symbol.asyncDispose]: watches.keep() };
 }
