@@ -6,6 +6,7 @@ import { say, type Text } from "../../text/say.ts";
 /** The most serious first, because a short line shows only the first groups. */
 export const NOT_CHECKED_KINDS = [
   "data",
+  "table",
   "workload",
   "image",
   "stand-in",
@@ -22,7 +23,7 @@ export const NOT_CHECKED_KINDS = [
 
 export interface NotChecked {
   readonly kind: (typeof NOT_CHECKED_KINDS)[number];
-  /** For an `object`, its Kubernetes kind, such as "CronJob". */
+  /** For an `object`, its Kubernetes kind, such as "CronJob". For a `table`, its store. */
   readonly of?: string;
   readonly names: readonly string[];
 }
@@ -67,6 +68,7 @@ function describeGroup(group: NotChecked, shown: number): Text {
   const list = abbreviateList(names, shown);
   return {
     data: say`the data of ${list}`,
+    table: of === "" ? say`the tables of ${list}` : say`table ${list} in ${of}`,
     workload: say`workload ${list}{@unchecked}`,
     image: say`image ${list}, which no pod uses`,
     "stand-in": say`the real ${list}, for which stand-ins ran`,

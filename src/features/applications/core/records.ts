@@ -134,6 +134,7 @@ export type CauseId =
   | "outside-volume"
   | "asynchronous-replica"
   | "claim-replaced"
+  | "rows-deleted"
   | "no-reconnect"
   | "other-workload";
 
