@@ -11,11 +11,13 @@ import { assessReleaseOutcome } from "../measure/release/assess-outcome.ts";
 import { voidIfReleaseUntested } from "../measure/release/void-untested.ts";
 import { voidIfSparedWasLost } from "../measure/spared-outage.ts";
 import { addStores } from "../measure/stores/add-stores.ts";
+import { addTables } from "../measure/tables/add-tables.ts";
 
 export const judges: readonly RunJudge[] = [
   { assess: assessReleaseOutcome },
   {
-    assess: (collected, ...rest) => addStores(assessWorkloads(collected, ...rest), collected),
+    assess: (collected, ...rest) =>
+      addTables(addStores(assessWorkloads(collected, ...rest), collected), collected),
     reviewAfterCredit: voidIfSparedWasLost,
 
     printFields: ({ workloads }, print) => ({

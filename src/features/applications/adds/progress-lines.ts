@@ -21,6 +21,7 @@ export const progressLines = [
       }),
       "store.checked": null,
       "stores.skipped": null,
+      "tables.compared": null,
     },
   },
 ] satisfies readonly ProgressSource[];

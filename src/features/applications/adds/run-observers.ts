@@ -9,8 +9,10 @@ import { observeWatched } from "../runner/observe-watched.ts";
 import { observeRelease } from "../runner/release/observe-release.ts";
 import { observeReplicas } from "../runner/replicas/observe-replicas.ts";
 import { observeStores } from "../runner/stores/observe-stores.ts";
+import { observeTables } from "../runner/tables/observe-tables.ts";
 
 export const runObservers: readonly ObserveRun[] = [
+  observeTables,
   observeRelease,
   observeReplicas,
   observeWatched,

@@ -7,6 +7,7 @@ import { evidencePart } from "../report/evidence.ts";
 import { releaseChangesPart } from "../report/release-changes.ts";
 import { deployedPart, workloadMatrix, workloadsPart } from "../report/sections.ts";
 import { summarizeWorkloads } from "../report/suite-summary.ts";
+import { tablesPart } from "../report/tables.ts";
 
 export const sections: readonly SectionSource[] = [
   {
@@ -15,6 +16,7 @@ export const sections: readonly SectionSource[] = [
     ofRun: (record) => [
       workloadsPart(record),
       releaseChangesPart([record]),
+      tablesPart([record]),
       changesPart([record]),
       evidencePart(record),
     ],
@@ -22,6 +24,7 @@ export const sections: readonly SectionSource[] = [
     ofSuite: (records) => [
       workloadMatrix(records),
       releaseChangesPart(records),
+      tablesPart(records),
       changesPart(records),
     ],
   },

@@ -2,6 +2,7 @@
 // cluster has now. A failover or a release may have changed its pods or its name.
 
 import { withoutKind } from "../../../../core/application/selection.ts";
+import type { StoreTables } from "../../../databases/core/store-tables.ts";
 import type { FoundStore } from "../../core/found-store.ts";
 
 /** A store that Firedrill has a way to write to. */
@@ -17,6 +18,8 @@ export interface TrackedStore {
   current: FoundStore | undefined;
   /** The number of drills since its test rows were last read back. */
   drillsSinceRead: number;
+  /** The application's tables before the command's first change of release. Null if unread. */
+  firstTables?: StoreTables | null;
 }
 
 export function isWritable(store: FoundStore | undefined): store is WritableStore {

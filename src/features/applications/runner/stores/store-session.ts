@@ -18,6 +18,7 @@ import { findStores } from "../../probes/stores/find-stores.ts";
 import { checkStores } from "./check-stores.ts";
 import { isWritable } from "./match-stores.ts";
 import { vetOwnership } from "./own-workloads.ts";
+import { listSqlStores, type SqlStore } from "./sql-stores.ts";
 import { type OpenWriter, trackStores } from "./track-stores.ts";
 
 export interface StoresOfRun {
@@ -35,6 +36,8 @@ export interface StoreSession extends AsyncDisposable {
   ) => Promise<StoresOfRun>;
   /** A run has begun its method, whether or not it will check the rows. */
   readonly noteDrill: () => void;
+  /** The SQL stores that have rows, as of the latest search. */
+  readonly listSqlStores: () => readonly SqlStore[];
 }
 
 export function openStoreSession(kube: KubeClient, openWriter: OpenWriter): StoreSession {
@@ -80,6 +83,7 @@ export function openStoreSession(kube: KubeClient, openWriter: OpenWriter): Stor
     noteDrill: () => {
       for (const store of tracker.stores) store.drillsSinceRead += 1;
     },
+    listSqlStores: () => listSqlStores(tracker),
     [Symbol.asyncDispose]: tracker[Symbol.asyncDispose],
   };
 }

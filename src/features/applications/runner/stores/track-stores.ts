@@ -8,6 +8,7 @@ import { bestEffort } from "../../../../util/attempt.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { stableStringify } from "../../../../util/json.ts";
 import { serialQueue } from "../../../../util/serial.ts";
+import type { StoreTables, TablesRequest } from "../../../databases/core/store-tables.ts";
 import type { StoreAccess, StoreWriter } from "../../../databases/core/store-writer.ts";
 import type { FoundStore } from "../../core/found-store.ts";
 import { followChanges } from "./follow-changes.ts";
@@ -32,6 +33,12 @@ export interface StoreTracker extends AsyncDisposable {
   readonly start: (store: WritableStore, image: string, signal: AbortSignal) => Promise<void>;
   /** Throws if the writer itself fails. */
   readonly check: (store: TrackedStore, signal: AbortSignal) => Promise<DataLedgerCheck>;
+  /** Throws if the store can't be reached. */
+  readonly readTables: (
+    store: TrackedStore,
+    request: TablesRequest,
+    signal: AbortSignal,
+  ) => Promise<StoreTables>;
   readonly forget: (store: TrackedStore) => void;
 }
 
@@ -96,6 +103,13 @@ export function trackStores(
       await inTurn(() => update(store, signal));
       using limit = deadline(say`waiting for the writing pod`, CALL_WITHIN_MS, signal);
       return await (await writerPromise).check(store.key, limit.signal);
+    },
+    readTables: async (store, request, signal) => {
+      if (writerPromise === undefined) throw new Error("no store was started");
+      // A count can't be taken again later, so it first waits for the store's latest address.
+      if (request.countsRows) await inTurn(() => update(store, signal));
+      using limit = deadline(say`waiting for the writing pod`, CALL_WITHIN_MS, signal);
+      return await (await writerPromise).readTables(store.key, request, limit.signal);
     },
     forget: (store) => void stores.delete(store),
     [Symbol.asyncDispose]: async () => {

@@ -1,0 +1,74 @@
+// What a run records about the application's own tables around an upgrade or rollback. It holds
+// names and counts, never values. Constants are named `kind`, which redaction leaves alone.
+
+import type { UnreadReason } from "../../databases/core/store-tables.ts";
+
+/** What became of one table, or of one of its columns. */
+export interface TableChange {
+  /**
+   * - `missing`: dropped or renamed; the engine doesn't say which.
+   * - `shrunk`: it lost more than half of its rows.
+   * - `interrupted`: it was gone for a while, and is back.
+   */
+  readonly kind: "dropped" | "renamed" | "missing" | "emptied" | "shrunk" | "interrupted";
+  /** "DATABASE.TABLE", or "DATABASE.SCHEMA.TABLE" outside the schema `public`. */
+  readonly table: string;
+  readonly column?: string;
+  readonly newName?: string;
+  readonly rowsBefore?: number;
+  readonly rowsAfter?: number;
+  /** The workloads whose earlier pods were still ready when its name was gone. */
+  readonly oldPods?: readonly string[];
+}
+
+/** A database in which no table kept the application's rows. */
+export interface DatabaseLoss {
+  /** `moved`: other tables gained about as many. `unknown`: some tables could not be counted. */
+  readonly kind: "lost" | "moved" | "unknown";
+  readonly database: string;
+  /** Those that lost their rows, the largest first. */
+  readonly tables: readonly string[];
+  readonly tableCount: number;
+  readonly rowsBefore: number;
+  readonly rowsAfter: number;
+}
+
+export interface UncheckedTables {
+  /** `job`: a hook or Job was running, so no rows were counted. */
+  readonly kind: UnreadReason | "job";
+  /** The first few, with "DATABASE.*" for a database. Empty for the whole store. */
+  readonly names: readonly string[];
+  readonly count: number;
+}
+
+export interface TablesComparison {
+  /** How many tables had their rows counted before, and were counted or gone afterwards. */
+  readonly compared: number;
+  /** How many of those had rows before. */
+  readonly withRows: number;
+  /** The first few, the most serious first. */
+  readonly changes: readonly TableChange[];
+  readonly changeCount: number;
+  readonly losses: readonly DatabaseLoss[];
+  readonly unchecked: readonly UncheckedTables[];
+}
+
+/** One store's tables around one upgrade (to "new") or rollback (to "old"). */
+export interface TablesCompared extends TablesComparison {
+  readonly to: "new" | "old";
+  /** As "NAMESPACE/NAME". */
+  readonly workload: string;
+}
+
+declare module "../../../core/records/record.ts" {
+  interface RunRecord<Words> {
+    /** One for each SQL store and change of release. From 0.7 on. */
+    readonly tables?: readonly TablesCompared[];
+  }
+}
+
+declare module "../../../core/records/event.ts" {
+  interface EventsByOwner {
+    readonly tables: { readonly type: "tables.compared"; readonly data: TablesCompared };
+  }
+}

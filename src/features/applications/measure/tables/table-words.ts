@@ -1,0 +1,113 @@
+// Words what an upgrade or rollback did to the application's own tables.
+
+import { abbreviateList, joinTexts } from "../../../../text/lists.ts";
+import { counted, say, type Text } from "../../../../text/say.ts";
+import { MAX_COUNTED_ROWS } from "../../../databases/core/store-tables.ts";
+import type {
+  DatabaseLoss,
+  TableChange,
+  TablesCompared,
+  UncheckedTables,
+} from "../../core/table-records.ts";
+
+export function nameChange({ to }: Pick<TablesCompared, "to">): Text {
+  return to === "new" ? say`the upgrade{@tables}` : say`the rollback{@tables}`;
+}
+
+function describeRows(count: number): Text {
+  const rows = counted(count, "row");
+  return count >= MAX_COUNTED_ROWS ? say`at least ${rows}{@tables}` : say`${rows}{@tables}`;
+}
+
+/** A clause, such as "column shop.users.email was dropped". */
+export function describeChange(change: TableChange): Text {
+  const { kind, table, column, newName = "", rowsBefore = 0, rowsAfter = 0 } = change;
+  const name = column === undefined ? say`table ${table}{@tables}` : say`column ${`${table}.${column}`}`;
+  const sized = rowsBefore === 0 ? name : say`${name} (${describeRows(rowsBefore)})`;
+  return {
+    dropped: say`${sized} was dropped`,
+    renamed: say`${name} was renamed to ${newName}`,
+    missing: say`${sized} was dropped or renamed`,
+    emptied: say`${sized} was emptied`,
+    shrunk: say`${name} shrank from ${describeRows(rowsBefore)} to ${describeRows(rowsAfter)}`,
+    interrupted: say`${name} was gone for a while`,
+  }[kind];
+}
+
+/** The first few of `count` items. */
+export function abbreviateCounted(items: readonly Text[], count: number, shown = 3): Text {
+  const first = items.slice(0, shown);
+  const list = joinTexts(first);
+  return count > first.length ? say`${list} and ${count - first.length} more` : list;
+}
+
+/** Undefined if no old pod met a change. */
+export function describeVanished(compared: TablesCompared): Text | undefined {
+  const changes = compared.changes.filter(({ oldPods }) => oldPods !== undefined);
+  if (changes.length === 0) return undefined;
+  const list = abbreviateList(changes.map(describeChange));
+  const pods = abbreviateList([...new Set(changes.flatMap(({ oldPods = [] }) => oldPods))]);
+  return compared.to === "new"
+    ? say`While old pods of ${pods} still served, the upgrade changed ${compared.workload}: ${list}.`
+    : say`While newer pods of ${pods} still served, the rollback changed ${compared.workload}: ${list}.`;
+}
+
+export function describeLoss(loss: DatabaseLoss, compared: TablesCompared): Text {
+  const { kind, database, rowsBefore, rowsAfter } = loss;
+  const [{ workload }, change] = [compared, nameChange(compared)];
+  const tables = abbreviateCounted(loss.tables, loss.tableCount);
+  const counts = say`It had ${describeRows(rowsBefore)} before, and has ${describeRows(rowsAfter)} now. The rows were in ${tables}.`;
+  const lead = {
+    lost: say`Database ${database} in ${workload} lost all of the application's rows during ${change}.`,
+    unknown: say`Database ${database} in ${workload} lost every row that Firedrill could count during ${change}.`,
+    moved: say`No table of database ${database} in ${workload} kept its rows during ${change}, but they may have been copied.`,
+  }[kind];
+  return say`${lead} ${counts}{@sentences}`;
+}
+
+export function describeObstacle(kind: UncheckedTables["kind"]): Readonly<Record<"why" | "advice", Text>> {
+  const widen = say`In the "stores" parameter, set user= and secret= to a superuser.`;
+  const byCheck = say`Compare them with a command of your own: --set check=COMMAND.`;
+  return {
+    permission: { why: say`no permission{@tables}`, advice: widen },
+    "row-security": { why: say`row-level security`, advice: widen },
+    timeout: { why: say`locked or too slow`, advice: byCheck },
+    "too-many": { why: say`too many tables or databases`, advice: byCheck },
+    unreachable: {
+      why: say`not reachable{@tables}`,
+      advice: say`Check that the store is ready, and that its login may connect to each database.`,
+    },
+    job: {
+      why: say`a hook or Job was running`,
+      advice: say`Suspend long Jobs and CronJobs in the values that you test with.`,
+    },
+  }[kind];
+}
+
+export function describeUnchecked({ kind, names, count }: UncheckedTables, workload: string): Text {
+  const { why } = describeObstacle(kind);
+  return names.length === 0
+    ? say`The tables of ${workload} were not compared: ${why}.`
+    : say`The rows of ${abbreviateCounted(names, count, names.length)} in ${workload} were not compared: ${why}.`;
+}
+
+/** For a cell: "12 compared, 1 change, 2 not checked (no permission)". */
+export function summarizeTables({ compared, withRows, changeCount, unchecked }: TablesCompared): Text {
+  const figure = say`${counted(compared, "table")} compared`;
+  const missed = unchecked.map(({ kind, count }) =>
+    count === 0
+      ? say`not checked (${describeObstacle(kind).why}){@tables}`
+      : say`${count} not checked (${describeObstacle(kind).why})`,
+  );
+  return joinTexts([
+    ...(compared > 0 ? [figure] : []),
+    ...(compared > 0 && withRows === 0 ? [say`none had rows`] : []),
+    ...(changeCount > 0 ? [say`${counted(changeCount, "change")}{@tables}`] : []),
+    ...missed,
+  ]);
+}
+
+/** A store without tables of the application has nothing to report. */
+export function hasTables({ compared, changeCount, unchecked }: TablesCompared): boolean {
+  return compared > 0 || changeCount > 0 || unchecked.length > 0;
+}

@@ -1,0 +1,84 @@
+// Finds the databases that lost all of the application's rows in an upgrade or rollback.
+
+import type { StoreTables } from "../../../databases/core/store-tables.ts";
+import type { DatabaseLoss } from "../../core/table-records.ts";
+import {
+  countedRows,
+  hasShrunk,
+  labelName,
+  labelTable,
+  type Pairing,
+  type PlacedTable,
+  placeTables,
+  rowsAfter,
+  type TablePair,
+} from "./pair-tables.ts";
+import { holdsData, isDrained } from "./table-roles.ts";
+
+const MAX_NAMES = 10;
+
+/** `original` is the store before the upgrade, if this change rolls that upgrade back. */
+export function findLosses(
+  { pairs, added }: Pairing,
+  before: StoreTables,
+  original?: StoreTables,
+): readonly DatabaseLoss[] {
+  const known = new Set(before.databases.map(({ name }) => name));
+  const isSeed = original === undefined ? () => false : findSeeds(original);
+  const data = pairs.filter(
+    (pair) => holdsData(pair.before) && !isDrained(pair) && !isSeed(pair.before),
+  );
+  return [...Map.groupBy(data, (pair) => pair.before.database)].flatMap(([database, own]) => {
+    const newTables = added.filter(
+      (table) => holdsData(table) && (table.database === database || !known.has(table.database)),
+    );
+    return findLoss(database, own, newTables) ?? [];
+  });
+}
+
+/** A rollback may drop the tables that the upgrade added to a database without data. */
+function findSeeds(original: StoreTables): (table: PlacedTable) => boolean {
+  const tables = placeTables(original);
+  const keys = new Set(tables.map(({ key }) => key));
+  const mayHaveData = new Set([
+    ...tables.filter((table) => holdsData(table) && table.rows !== 0).map((each) => each.database),
+    ...original.databases.flatMap(({ name, unread }) => (unread === undefined ? [] : name)),
+  ]);
+  return ({ key, database }) => !(keys.has(key) || mayHaveData.has(database));
+}
+
+function findLoss(
+  database: string,
+  pairs: readonly TablePair[],
+  newTables: readonly PlacedTable[],
+): DatabaseLoss | undefined {
+  const held = (pair: TablePair): number => countedRows(pair.before) ?? 0;
+  const losing = pairs.filter(hasShrunk).toSorted((a, b) => held(b) - held(a));
+  if (losing.length === 0 || pairs.some(hasKeptRows)) return undefined;
+  const counts = [...pairs.map(rowsAfter), ...newTables.map(countedRows)];
+  const rows = {
+    rowsBefore: pairs.reduce((sum, pair) => sum + held(pair), 0),
+    rowsAfter: counts.reduce<number>((sum, count) => sum + (count ?? 0), 0),
+  };
+  const ifNotMoved = counts.includes(undefined) ? "unknown" : "lost";
+  return {
+    kind: 2 * rows.rowsAfter >= rows.rowsBefore ? "moved" : ifNotMoved,
+    database: labelName(database),
+    tables: losing.slice(0, MAX_NAMES).map((pair) => labelTable(pair.before)),
+    tableCount: losing.length,
+    ...rows,
+  };
+}
+
+/**
+ * Whether a table still has rows from before. Those of a table that was truncated or created again
+ * may be new, such as the administrator that an application adds to an empty database.
+ */
+function hasKeptRows(pair: TablePair): boolean {
+  const { before, after } = pair;
+  if (before.rows === 0 || after === undefined || (countedRows(after) ?? 0) === 0) return false;
+  const isRecreated = before.instance !== undefined && before.id !== after.id;
+  const isRebuilt =
+    before.file !== undefined && after.file !== undefined && before.file !== after.file;
+  return !(isRecreated || (isRebuilt && hasShrunk(pair)));
+}
