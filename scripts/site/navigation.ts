@@ -56,6 +56,7 @@ export const NAVIGATION: Navigation = {
     Targets: "docs/reference/targets.md",
     "Images, stand-ins and the seal": "docs/reference/deploying.md",
     "Readiness checks": "docs/reference/checks.md",
+    "Your application's tables": "docs/reference/tables.md",
     Errors: "docs/reference/errors.md",
     "Errors and secrets in reports": "docs/reference/evidence.md",
     Glossary: "docs/reference/glossary.md",

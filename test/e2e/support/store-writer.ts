@@ -1,6 +1,7 @@
 // The writing pod's agent in this process, behind the runner's side of it.
 import { hostname } from "node:os";
 import { expect, onTestFinished, vi } from "vitest";
+import type { TablesRequest } from "../../../src/features/databases/core/store-tables.ts";
 import type {
   StoreAccess,
   StoreEngine,
@@ -37,6 +38,8 @@ export async function startWriter(access: StoreAccess) {
     agent,
     check,
     dispose,
+    readTables: (request: TablesRequest = { countsRows: true }) =>
+      writer.readTables("db", request, signal),
     update: (next: StoreAccess | null) => writer.update("db", next, signal),
     /** Waits for new rows, while no check may find a loss. */
     expectHealthy: async () => {

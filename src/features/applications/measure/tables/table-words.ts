@@ -1,5 +1,6 @@
 // Words what an upgrade or rollback did to the application's own tables.
 
+import { joinSentences } from "../../../../measure/fold/words.ts";
 import { abbreviateList, joinTexts } from "../../../../text/lists.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import { MAX_COUNTED_ROWS } from "../../../databases/core/store-tables.ts";
@@ -62,7 +63,7 @@ export function describeLoss(loss: DatabaseLoss, compared: TablesCompared): Text
     unknown: say`Database ${database} in ${workload} lost every row that Firedrill could count during ${change}.`,
     moved: say`No table of database ${database} in ${workload} kept its rows during ${change}, but they may have been copied.`,
   }[kind];
-  return say`${lead} ${counts}{@sentences}`;
+  return joinSentences(lead, counts);
 }
 
 export function describeObstacle(kind: UncheckedTables["kind"]): Readonly<Record<"why" | "advice", Text>> {

@@ -7,7 +7,8 @@ import type { StoreTracker } from "./track-stores.ts";
 
 /** A store as it was before a change of release. `read` follows it through that change. */
 export interface SqlStore extends Pick<WritableStore, "workloads" | "uses"> {
-  readonly namespace: string;
+  /** Its own, and those of the workloads that name it. */
+  readonly namespaces: readonly string[];
   /** Throws if the store can't be reached. */
   readonly read: (request: TablesRequest, signal: AbortSignal) => Promise<StoreTables>;
   /** Returns the reading from before the command's first change, which is the first one given. */
@@ -18,10 +19,11 @@ export function listSqlStores(tracker: StoreTracker): readonly SqlStore[] {
   return [...tracker.stores].flatMap((store): SqlStore | [] => {
     const { current } = store;
     if (!isWritable(current) || current.access.engine === "redis") return [];
+    const clients = [...current.uses].flatMap(([name, uses]) => (uses.length > 0 ? name : []));
     return {
       workloads: current.workloads,
       uses: current.uses,
-      namespace: storeNamespace(current),
+      namespaces: [storeNamespace(current), ...clients.map((name) => name.split("/")[0] ?? "")],
       read: (request, signal) => tracker.readTables(store, request, signal),
       rememberFirst: (tables) => {
         if (store.firstTables === undefined) store.firstTables = tables;

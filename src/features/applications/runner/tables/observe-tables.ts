@@ -49,7 +49,7 @@ export const observeTables: ObserveRun = ({ playbook, adapters, target: { kube }
       watchOp: (op, _step, _live, signal) => {
         const stores = hasStores && isReleaseChange(op) ? session.listSqlStores() : [];
         if (stores.length === 0) return undefined;
-        const namespaces = stores.map(({ namespace }) => namespace);
+        const namespaces = stores.flatMap((store) => store.namespaces);
         takeCensus ??= createCensusTaker(stores, (within) =>
           listRunningJobs(kube, namespaces, within),
         );
@@ -80,7 +80,9 @@ async function watchTables(
       for (const { poll } of followed) poll?.[Symbol.dispose]();
       const result = readResult();
       if (signal.aborted || result === undefined) return;
-      const later = await takeCensus(result.status === "done", signal);
+      const { status, workloads } = result;
+      const isRemoved = followed.some(({ store }) => workloads.removed.includes(store.workloads[0]));
+      const later = await takeCensus(status === "done" && !isRemoved, signal);
       for (const { store, before, poll } of followed) {
         const after = later.get(store) ?? null;
         const original = store.rememberFirst(before);

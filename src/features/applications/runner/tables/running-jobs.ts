@@ -6,11 +6,9 @@ import { isBeingDeleted } from "../../../../core/kube/deletion.ts";
 import { findJobEnd, type Job } from "../../../../core/kube/job-status.ts";
 import { type KubeObject, objectName, type Pod } from "../../../../core/kube/objects.ts";
 import { hasPodFinished } from "../../../../core/kube/pod-status.ts";
-import { isSystemNamespace } from "../../../../core/kube/workload-status.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
 import { isHook } from "../../deploy/release/watch.ts";
 
-/** `namespaces` count even if their names suggest the cluster's own. */
 export async function listRunningJobs(
   kube: Pick<KubeClient, "list">,
   namespaces: readonly string[],
@@ -21,7 +19,7 @@ export async function listRunningJobs(
     signal,
   );
   const isWanted = ({ metadata: { namespace = "" } }: KubeObject): boolean =>
-    namespaces.includes(namespace) || !isSystemNamespace(namespace);
+    namespaces.includes(namespace);
   return [
     ...jobs.items.filter(
       (job) =>

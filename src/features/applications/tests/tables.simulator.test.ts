@@ -1,0 +1,140 @@
+// The application's own tables around an upgrade or rollback. The store is demo/queue.
+import { expect, test } from "vitest";
+import { runWithStore, type StoreScenario } from "../../../../test/simulator/stores.ts";
+import type { FakeKube } from "../../../../test/support/fake-kube.ts";
+import { inPostgres, type Tables } from "../../../../test/support/store-tables.ts";
+import type { Pod } from "../../../core/kube/objects.ts";
+import { documentText } from "../../../report/document/text.ts";
+import { renderHtml, renderMarkdown, renderSummary } from "../../../report/run/document.ts";
+import { suiteDocument, toSuite } from "../../../report/run/suite.ts";
+import { ENGLISH } from "../../../text/say.ts";
+import { sleep } from "../../../util/clock.ts";
+import type { TablesRequest } from "../../databases/core/store-tables.ts";
+
+const TERMINAL = { width: 400, color: false, language: ENGLISH };
+const SHOP = { users: 5, orders: 40, jobs: 3, schema_migrations: 7 };
+const EMPTIED = { ...SHOP, users: 0, orders: 0, jobs: 0 };
+const NO_EMAIL = { ...SHOP, users: { rows: 5, columns: ["id"], columnIds: [1] } };
+
+interface Setting extends Pick<StoreScenario, "set" | "readings"> {
+  /** The migration runs in a rollback, or only once the old pods are gone. */
+  readonly when?: "rollback" | "late";
+  readonly leavesJob?: true;
+}
+
+/** Runs a release whose Job leaves these tables. Null makes the store unreachable. */
+async function migrate(result: Tables | null, { when, leavesJob, ...scenario }: Setting = {}) {
+  let tables: Tables | null = SHOP;
+  let isMigrating = false;
+  let hasOldPods = () => true;
+  const requests: string[] = [];
+  const hook = async (kube: FakeKube, signal: AbortSignal) => {
+    const listWeb = () => kube.all<Pod>("pods").filter(({ metadata }) => /^web/.test(metadata.name));
+    const old = new Set(listWeb().map(({ metadata }) => metadata.uid));
+    hasOldPods = () => listWeb().some(({ metadata }) => old.has(metadata.uid));
+    const metadata = { namespace: "demo", name: "migrate" };
+    kube.put("jobs", { metadata, status: {} });
+    isMigrating = true;
+    await sleep(1000, signal);
+    if (when !== "late") tables = result;
+    await sleep(1000, signal);
+    isMigrating = false;
+    const conditions = [{ type: "Complete", status: "True" }];
+    kube.put("jobs", { metadata, status: { succeeded: 1, conditions } });
+    const ownerReferences = [{ kind: "CronJob", name: "report" }];
+    if (leavesJob) kube.put("jobs", { metadata: { ...metadata, name: "report", ownerReferences } });
+  };
+  const read = ({ countsRows }: TablesRequest) => {
+    requests.push(`${countsRows ? "count" : "list"}${isMigrating ? " in a Job" : ""}`);
+    if (when === "late" && !hasOldPods()) tables = result;
+    if (tables === null) throw new Error("down");
+    const databases = inPostgres(tables).databases.map((database) => ({
+      ...database,
+      tables: database.tables.map(({ rows, ...table }) => ({
+        ...table,
+        ...(countsRows && rows !== undefined && { rows }),
+      })),
+    }));
+    return { databases };
+  };
+  const replaces = ["web"];
+  const releases =
+    when === "rollback" ? { old: { hook, replaces }, new: { replaces } } : { new: { hook, replaces } };
+  const { last } = await runWithStore([when === "rollback" ? "rollback" : "upgrade"], {
+    ...scenario,
+    tables: read,
+    traits: { releases },
+  });
+  if (last === undefined) throw new Error("no run");
+  return { ...last, record: last, requests, screen: renderSummary(last, TERMINAL) };
+}
+
+test("a harmless migration passes, and is never counted while it runs", async () => {
+  const { outcome, screen, requests, tables } = await migrate({ ...SHOP, extra: 0 });
+  expect(outcome).toBe("passed");
+  expect(screen).toMatch(/demo\/queue tables +4 tables compared/);
+  expect(tables).toMatchObject([{ to: "new", compared: 4, changes: [], unchecked: [] }]);
+  expect(requests).toContain("list in a Job");
+  expect(requests.filter((each) => each.startsWith("count"))).toEqual(["count", "count"]);
+});
+
+test.each([undefined, "rollback"] as const)("emptied tables fail, in %s", async (when) => {
+  const { outcome, screen, row, record } = await migrate(EMPTIED, when && { when });
+  expect([outcome, row?.verdict, row?.writes?.lost]).toEqual(["failed", "missed", 0]);
+  expect(row?.causes.map(({ id }) => id)).toEqual(["rows-deleted"]);
+  for (const text of [screen, renderMarkdown(record)]) {
+    expect(text).toContain(`rows during the ${when ?? "upgrade"}`);
+    expect(text).toContain("a migration in demo/migrate removed the rows");
+  }
+  expect(renderHtml(record, {})).toContain("table shop.orders (40 rows) was emptied");
+});
+
+test("a store that lost the test rows too blames no migration", async () => {
+  const { outcome, screen } = await migrate(EMPTIED, { readings: [[1, 100]] });
+  expect(outcome).toBe("failed");
+  expect(screen).not.toContain("a migration");
+});
+
+test("a cache is not read", async () => {
+  const { outcome, requests } = await migrate(EMPTIED, { set: { caches: "queue" } });
+  expect([outcome, requests]).toEqual(["passed", []]);
+});
+
+test("an emptied queue is named, and passes", async () => {
+  const { outcome, screen } = await migrate({ ...SHOP, jobs: 0 });
+  expect(outcome).toBe("passed");
+  expect(screen).toContain("table shop.jobs (3 rows) was emptied");
+});
+
+test("a column that vanished under old pods is on every first screen, and passes", async () => {
+  const { outcome, screen, record } = await migrate(NO_EMAIL);
+  const suite = { ...suiteDocument(toSuite([record]), ENGLISH), sections: [] };
+  expect(outcome).toBe("passed");
+  for (const text of [screen, documentText(suite, TERMINAL)])
+    expect(text).toContain(
+      "While old pods of demo/web still served, the upgrade changed demo/queue: column shop.users.email was dropped.",
+    );
+});
+
+test("a column that outlived the old pods is only named", async () => {
+  const { screen } = await migrate(NO_EMAIL, { when: "late" });
+  expect(screen).toContain("column shop.users.email was dropped");
+  expect(screen).not.toContain("still served");
+});
+
+test.each<[string, Tables | null, Setting, string]>([
+  ["a policy", { ...SHOP, users: { rows: "row-security" } }, {}, "table shop.users in demo/queue"],
+  ["a store that is down", null, {}, "the tables of demo/queue"],
+  ["a Job that goes on", EMPTIED, { leavesJob: true }, "a hook or Job was running"],
+])("%s leaves tables unchecked, and none empty", async (_name, result, setting, words) => {
+  const { outcome, screen, tables, notChecked } = await migrate(result, setting);
+  expect([outcome, tables?.[0]?.changes]).toEqual(["passed", []]);
+  expect(notChecked?.map(({ kind }) => kind)).toContain("table");
+  expect(screen).toContain(words);
+});
+
+test("a loss beside an unreadable table is inconclusive", async () => {
+  const { outcome, screen } = await migrate({ ...EMPTIED, users: { rows: "permission" } });
+  expect(outcome).toBe("inconclusive");
+  expect(screen).toContain("set user= and secret= to a superuser");
+});
