@@ -91,6 +91,11 @@ test("each database is judged by itself, also one that is dropped", () => {
   ]);
 });
 
+test("rows may have gone to a new database that can't be read", () => {
+  const after = inPostgres({}, { name: "next", tables: [], unread: "unreachable" });
+  expect(compare(inPostgres({ users: 5 }), after).losses).toMatchObject([{ kind: "unknown" }]);
+});
+
 test.each([
   [0, []],
   [5, ["lost"]],
@@ -173,7 +178,7 @@ test.each([
       { ...name, oldPods: ["shop/web"], isRepeated },
     ]),
   );
-  const found = compareTables({ before, after: before, sightings }).changes;
+  const found = compareTables({ before, after: before }, sightings).changes;
   expect(found.map(({ kind }) => kind)).toEqual(kinds);
 });
 

@@ -1,7 +1,7 @@
 // Compares two readings of a store's tables: what was dropped, renamed or emptied, and what could
 // not be read.
 
-import type { StoreTables, UnreadReason } from "../../../databases/core/store-tables.ts";
+import type { UnreadReason } from "../../../databases/core/store-tables.ts";
 import type { TableChange, TablesComparison, UncheckedTables } from "../../core/table-records.ts";
 import { findLosses } from "./find-losses.ts";
 import {
@@ -12,6 +12,7 @@ import {
   type Pairing,
   type PlacedTable,
   pairTables,
+  type Readings,
   rowsAfter,
   seesLess,
   type TablePair,
@@ -22,19 +23,14 @@ import { listLostColumns, nameKey, type Sighting, type VanishedName } from "./va
 const MAX_CHANGES = 200;
 const MAX_UNCHECKED = 20;
 
-export interface Readings {
-  readonly before: StoreTables;
-  readonly after: StoreTables;
-  /** By `nameKey`. */
-  readonly sightings?: ReadonlyMap<string, Sighting>;
-  /** The store before the upgrade, if this change rolls that upgrade back. */
-  readonly original?: StoreTables | undefined;
-}
-
 type Found = VanishedName & Omit<TableChange, "table" | "column">;
 
-export function compareTables(readings: Readings): TablesComparison {
-  const { before, after, sightings = new Map<string, Sighting>(), original } = readings;
+/** `sightings` are by `nameKey`. */
+export function compareTables(
+  readings: Readings,
+  sightings: ReadonlyMap<string, Sighting> = new Map(),
+): TablesComparison {
+  const { before, after } = readings;
   const pairing = pairTables(before, after);
   const lasting = listChanges(pairing, readings);
   const explained = new Set(
@@ -59,7 +55,7 @@ export function compareTables(readings: Readings): TablesComparison {
     withRows: compared.filter((pair) => pair.before.rows !== 0).length,
     changes: changes.slice(0, MAX_CHANGES),
     changeCount: changes.length,
-    losses: findLosses(pairing, before, original),
+    losses: findLosses(pairing, readings),
     unchecked: listUnchecked(pairing, readings),
   };
 }

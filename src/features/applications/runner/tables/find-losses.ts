@@ -10,6 +10,7 @@ import {
   type Pairing,
   type PlacedTable,
   placeTables,
+  type Readings,
   rowsAfter,
   type TablePair,
 } from "./pair-tables.ts";
@@ -17,13 +18,12 @@ import { holdsData, isDrained } from "./table-roles.ts";
 
 const MAX_NAMES = 10;
 
-/** `original` is the store before the upgrade, if this change rolls that upgrade back. */
 export function findLosses(
   { pairs, added }: Pairing,
-  before: StoreTables,
-  original?: StoreTables,
+  { before, after, original }: Readings,
 ): readonly DatabaseLoss[] {
   const known = new Set(before.databases.map(({ name }) => name));
+  const unreadNew = after.databases.filter(({ name, unread }) => unread && !known.has(name));
   const isSeed = original === undefined ? () => false : findSeeds(original);
   const data = pairs.filter(
     (pair) => holdsData(pair.before) && !isDrained(pair) && !isSeed(pair.before),
@@ -32,7 +32,8 @@ export function findLosses(
     const newTables = added.filter(
       (table) => holdsData(table) && (table.database === database || !known.has(table.database)),
     );
-    return findLoss(database, own, newTables) ?? [];
+    const newCounts = [...newTables.map(countedRows), ...unreadNew.map(() => undefined)];
+    return findLoss(database, own, newCounts) ?? [];
   });
 }
 
@@ -50,12 +51,12 @@ function findSeeds(original: StoreTables): (table: PlacedTable) => boolean {
 function findLoss(
   database: string,
   pairs: readonly TablePair[],
-  newTables: readonly PlacedTable[],
+  newCounts: readonly (number | undefined)[],
 ): DatabaseLoss | undefined {
   const held = (pair: TablePair): number => countedRows(pair.before) ?? 0;
   const losing = pairs.filter(hasShrunk).toSorted((a, b) => held(b) - held(a));
   if (losing.length === 0 || pairs.some(hasKeptRows)) return undefined;
-  const counts = [...pairs.map(rowsAfter), ...newTables.map(countedRows)];
+  const counts = [...pairs.map(rowsAfter), ...newCounts];
   const rows = {
     rowsBefore: pairs.reduce((sum, pair) => sum + held(pair), 0),
     rowsAfter: counts.reduce<number>((sum, count) => sum + (count ?? 0), 0),

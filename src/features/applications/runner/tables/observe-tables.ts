@@ -118,10 +118,6 @@ function compareStore(
       return [key, { ...seen, oldPods }];
     }),
   );
-  return compareTables({
-    before,
-    after,
-    sightings,
-    original: to === "old" ? (original ?? undefined) : undefined,
-  });
+  const readings = { before, after, ...(to === "old" && original !== null && { original }) };
+  return compareTables(readings, sightings);
 }

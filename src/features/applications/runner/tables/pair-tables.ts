@@ -2,10 +2,17 @@
 
 import type { StoreTable, StoreTables, UnreadReason } from "../../../databases/core/store-tables.ts";
 
+export interface Readings {
+  readonly before: StoreTables;
+  readonly after: StoreTables;
+  /** The store before the upgrade, if this change rolls that upgrade back. */
+  readonly original?: StoreTables | undefined;
+}
+
 export interface PlacedTable extends StoreTable {
   readonly database: string;
   readonly instance: string | undefined;
-  /** Its full name, which may be passed to `JSON.parse`. */
+  /** Its full name, for comparing. */
   readonly key: string;
 }
 
