@@ -81,7 +81,7 @@ describe("an application's tables in PostgreSQL", needs(whyNoPostgres), () => {
     );
     const writer = await start();
     const before = await writer.readTables();
-    run(`ALTER TABLE a RENAME TO a2; DROP TABLE b; CREATE TABLE b2 (x int, y int, z int);
+    run(`SET ROLE app; ALTER TABLE a RENAME TO a2; DROP TABLE b; CREATE TABLE b2 (x int, y int, z int);
          ALTER TABLE c RENAME x TO x2; ALTER TABLE c DROP y, ADD y2 int; TRUNCATE c`);
     const after = await writer.readTables();
     expect(listChanges(before, after)).toEqual([

@@ -5,6 +5,10 @@ import type { RunView } from "../../../cli/print/run-view.ts";
 
 export const runViews: readonly RunView[] = [
   {
-    resultFields: ({ workloads, releaseChanges, tables }) => ({ workloads, releaseChanges, tables }),
+    resultFields: ({ workloads, releaseChanges, tables }) => ({
+      workloads,
+      releaseChanges,
+      tables,
+    }),
   },
 ];

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { runWithStore, type StoreScenario } from "../../../../test/simulator/stores.ts";
 import type { FakeKube } from "../../../../test/support/fake-kube.ts";
 import { inPostgres, type Tables } from "../../../../test/support/store-tables.ts";
+import type { Job } from "../../../core/kube/job-status.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
 import { documentText } from "../../../report/document/text.ts";
 import { renderHtml, renderMarkdown, renderSummary } from "../../../report/run/document.ts";
@@ -29,19 +30,20 @@ async function migrate(result: Tables | null, { when, leavesJob, ...scenario }: 
   let hasOldPods = () => true;
   const requests: string[] = [];
   const hook = async (kube: FakeKube, signal: AbortSignal) => {
-    const listWeb = () => kube.all<Pod>("pods").filter(({ metadata }) => /^web/.test(metadata.name));
+    const listWeb = () =>
+      kube.all<Pod>("pods").filter(({ metadata }) => metadata.name.startsWith("web"));
     const old = new Set(listWeb().map(({ metadata }) => metadata.uid));
     hasOldPods = () => listWeb().some(({ metadata }) => old.has(metadata.uid));
     const metadata = { namespace: "demo", name: "migrate" };
-    kube.put("jobs", { metadata, status: {} });
+    kube.put("jobs", { metadata });
     isMigrating = true;
     await sleep(1000, signal);
     if (when !== "late") tables = result;
     await sleep(1000, signal);
     isMigrating = false;
     const conditions = [{ type: "Complete", status: "True" }];
-    kube.put("jobs", { metadata, status: { succeeded: 1, conditions } });
-    const ownerReferences = [{ kind: "CronJob", name: "report" }];
+    kube.put("jobs", { metadata, status: { succeeded: 1, conditions } } as Job);
+    const ownerReferences = [{ apiVersion: "batch/v1", kind: "CronJob", name: "report", uid: "1" }];
     if (leavesJob) kube.put("jobs", { metadata: { ...metadata, name: "report", ownerReferences } });
   };
   const read = ({ countsRows }: TablesRequest) => {
@@ -59,7 +61,9 @@ async function migrate(result: Tables | null, { when, leavesJob, ...scenario }: 
   };
   const replaces = ["web"];
   const releases =
-    when === "rollback" ? { old: { hook, replaces }, new: { replaces } } : { new: { hook, replaces } };
+    when === "rollback"
+      ? { old: { hook, replaces }, new: { replaces } }
+      : { new: { hook, replaces } };
   const { last } = await runWithStore([when === "rollback" ? "rollback" : "upgrade"], {
     ...scenario,
     tables: read,

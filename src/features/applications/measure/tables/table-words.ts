@@ -16,14 +16,16 @@ export function nameChange({ to }: Pick<TablesCompared, "to">): Text {
 }
 
 function describeRows(count: number): Text {
-  const rows = counted(count, "row");
-  return count >= MAX_COUNTED_ROWS ? say`at least ${rows}{@tables}` : say`${rows}{@tables}`;
+  return count >= MAX_COUNTED_ROWS
+    ? say`at least ${counted(count, "row")}{@tables}`
+    : say`${counted(count, "row")}{@tables}`;
 }
 
 /** A clause, such as "column shop.users.email was dropped". */
 export function describeChange(change: TableChange): Text {
   const { kind, table, column, newName = "", rowsBefore = 0, rowsAfter = 0 } = change;
-  const name = column === undefined ? say`table ${table}{@tables}` : say`column ${`${table}.${column}`}`;
+  const name =
+    column === undefined ? say`table ${table}{@tables}` : say`column ${`${table}.${column}`}`;
   const sized = rowsBefore === 0 ? name : say`${name} (${describeRows(rowsBefore)})`;
   return {
     dropped: say`${sized} was dropped`,
@@ -66,7 +68,9 @@ export function describeLoss(loss: DatabaseLoss, compared: TablesCompared): Text
   return joinSentences(lead, counts);
 }
 
-export function describeObstacle(kind: UncheckedTables["kind"]): Readonly<Record<"why" | "advice", Text>> {
+export function describeObstacle(
+  kind: UncheckedTables["kind"],
+): Readonly<Record<"why" | "advice", Text>> {
   const widen = say`In the "stores" parameter, set user= and secret= to a superuser.`;
   const byCheck = say`Compare them with a command of your own: --set check=COMMAND.`;
   return {
@@ -93,7 +97,12 @@ export function describeUnchecked({ kind, names, count }: UncheckedTables, workl
 }
 
 /** For a cell: "12 compared, 1 change, 2 not checked (no permission)". */
-export function summarizeTables({ compared, withRows, changeCount, unchecked }: TablesCompared): Text {
+export function summarizeTables({
+  compared,
+  withRows,
+  changeCount,
+  unchecked,
+}: TablesCompared): Text {
   const figure = say`${counted(compared, "table")} compared`;
   const missed = unchecked.map(({ kind, count }) =>
     count === 0

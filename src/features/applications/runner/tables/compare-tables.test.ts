@@ -65,7 +65,12 @@ test.each<[string, Tables, Tables, string | undefined]>([
     { users: recreated(1), notes: recreated(0) },
     "lost",
   ],
-  ["a dump is restored", { users: 1, notes: 9 }, { users: recreated(1), notes: recreated(9) }, undefined],
+  [
+    "a dump is restored",
+    { users: 1, notes: 9 },
+    { users: recreated(1), notes: recreated(9) },
+    undefined,
+  ],
   ["the only table is unreadable", { users: 5 }, { users: { rows: "timeout" } }, undefined],
   [
     "the rest is unreadable",

@@ -118,7 +118,10 @@ function rankChange({ oldPods, rowsBefore = 0 }: TableChange): number {
   return (oldPods === undefined ? 0 : Number.MAX_SAFE_INTEGER / 2) + rowsBefore;
 }
 
-function listUnchecked({ pairs }: Pairing, { before, after }: Readings): readonly UncheckedTables[] {
+function listUnchecked(
+  { pairs }: Pairing,
+  { before, after }: Readings,
+): readonly UncheckedTables[] {
   const databases = new Map<string, UncheckedTables["kind"]>();
   for (const { name, unread } of [...after.databases, ...before.databases])
     if (unread !== undefined) databases.set(name, unread);

@@ -81,7 +81,9 @@ async function watchTables(
       const result = readResult();
       if (signal.aborted || result === undefined) return;
       const { status, workloads } = result;
-      const isRemoved = followed.some(({ store }) => workloads.removed.includes(store.workloads[0]));
+      const isRemoved = followed.some(({ store }) =>
+        workloads.removed.includes(store.workloads[0]),
+      );
       const later = await takeCensus(status === "done" && !isRemoved, signal);
       for (const { store, before, poll } of followed) {
         const after = later.get(store) ?? null;
@@ -114,7 +116,10 @@ function compareStore(
 ): TablesComparison {
   const sightings = new Map(
     [...poll.sightings].map(([key, seen]) => {
-      const oldPods = pickClients(seen.oldPods, store, seen.table.database, [...replaced, ...removed]);
+      const oldPods = pickClients(seen.oldPods, store, seen.table.database, [
+        ...replaced,
+        ...removed,
+      ]);
       return [key, { ...seen, oldPods }];
     }),
   );

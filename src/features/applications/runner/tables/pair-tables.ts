@@ -1,6 +1,10 @@
 // Finds each table of one reading of a store in a later one: under its name, or by its id.
 
-import type { StoreTable, StoreTables, UnreadReason } from "../../../databases/core/store-tables.ts";
+import type {
+  StoreTable,
+  StoreTables,
+  UnreadReason,
+} from "../../../databases/core/store-tables.ts";
 
 export interface Readings {
   readonly before: StoreTables;
@@ -50,7 +54,9 @@ export function pairTables(before: StoreTables, after: StoreTables): Pairing {
   const known = new Set(earlier.map(({ key }) => key));
   const byKey = new Map(later.map((table) => [table.key, table]));
   const newById = new Map(
-    later.filter(({ key, id }) => id !== undefined && !known.has(key)).map((each) => [each.id, each]),
+    later
+      .filter(({ key, id }) => id !== undefined && !known.has(key))
+      .map((each) => [each.id, each]),
   );
   const unread = new Map(after.databases.map((database) => [database.name, database.unread]));
   const hiddenByGrants = seesLess(before, after) ? "permission" : undefined;
@@ -103,5 +109,8 @@ export function labelTable({ database, schema, name }: PlacedTable): string {
 /** Quotes an unusual name, and spells out the characters that a terminal would act on. */
 export function labelName(name: string): string {
   if (/^[\p{L}\p{N}_$-]+$/u.test(name)) return name;
-  return JSON.stringify(name).replace(/\p{C}/gu, (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`);
+  return JSON.stringify(name).replace(
+    /\p{C}/gu,
+    (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`,
+  );
 }

@@ -38,7 +38,7 @@ export function pollCatalogue(
     }
   };
   const keepPolling = async (signal: AbortSignal): Promise<void> => {
-    for (let tookMs = 0; ; ) {
+    for (let tookMs = 0; ;) {
       await sleep(Math.min(MAX_PAUSE_MS, Math.max(PAUSE_MS, PAUSE_FACTOR * tookMs)), signal);
       const startedMs = monoMs();
       const now = await orUnknown(store.read({ countsRows: false, only }, signal));

@@ -56,7 +56,9 @@ export async function countRows(
     }
     return [];
   };
-  const wanted = new Set(database.tables.filter(({ isView, rows }) => !isView && rows === undefined));
+  const wanted = new Set(
+    database.tables.filter(({ isView, rows }) => !isView && rows === undefined),
+  );
   const queue = [...wanted];
   const alone: StoreTable[] = [];
   while (queue.length > 0) alone.push(...(await countSome(queue.splice(0, TABLES_AT_ONCE))));

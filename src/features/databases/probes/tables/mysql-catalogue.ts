@@ -35,7 +35,9 @@ export const openMysqlCatalogue: OpenCatalogue = async (query) => {
   const names = await ask("SELECT schema_name FROM information_schema.schemata ORDER BY 1");
   return {
     ...(await readGrants(query)),
-    databases: names.map(([name]) => String(name)).filter((name) => !NOT_THE_APPLICATIONS.test(name)),
+    databases: names
+      .map(([name]) => String(name))
+      .filter((name) => !NOT_THE_APPLICATIONS.test(name)),
     reaches: () => true,
     describe: async (name, room, countsRows) => {
       const inDatabase = `WHERE table_schema = ${literal(name)}`;
@@ -63,7 +65,9 @@ export const openMysqlCatalogue: OpenCatalogue = async (query) => {
         name,
         tables: tables
           .map(readTable)
-          .filter((table) => !(table.name.startsWith(TABLE_PREFIX) || table.name.startsWith("#sql")))
+          .filter(
+            (table) => !(table.name.startsWith(TABLE_PREFIX) || table.name.startsWith("#sql")),
+          )
           .toSorted((a, b) => (a.name < b.name ? -1 : 1)),
       };
     },
@@ -78,7 +82,9 @@ async function readGrants(query: Query): Promise<Pick<StoreTables, "grants">> {
   const seesAll =
     lines.some((line) => READS_EVERYTHING.test(line)) &&
     !lines.some((line) => line.startsWith("REVOKE"));
-  return seesAll ? {} : { grants: lines.map((line) => sha256(line.replace(/ IDENTIFIED .*/s, ""))) };
+  return seesAll
+    ? {}
+    : { grants: lines.map((line) => sha256(line.replace(/ IDENTIFIED .*/s, ""))) };
 }
 
 /** Reads InnoDB's ids by "DATABASE/TABLE". Without the PROCESS privilege there are none. */
