@@ -80,7 +80,7 @@ export function pairTables(before: StoreTables, after: StoreTables): Pairing {
   };
 }
 
-/** A server that began anew gives the same ids to other tables, and MySQL doesn't show that. */
+/** A reinitialized server gives the same ids to other tables, and MySQL doesn't show that. */
 function isSameTable(before: PlacedTable, after: PlacedTable): boolean {
   if (before.instance !== undefined) return true;
   const shared = before.columns.filter((column) => after.columns.includes(column));
