@@ -142,3 +142,8 @@ test("a loss beside an unreadable table is inconclusive", async () => {
   expect(outcome).toBe("inconclusive");
   expect(screen).toContain("set user= and secret= to a superuser");
 });
+
+test("no count is sent while a Job goes on", async () => {
+  const { requests } = await migrate(SHOP, { leavesJob: true });
+  expect(requests.filter((each) => each.startsWith("count"))).toEqual(["count"]);
+});
