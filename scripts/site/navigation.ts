@@ -59,6 +59,7 @@ export const NAVIGATION: Navigation = {
     "Your own requests": "docs/reference/requests.md",
     "Failed releases and CronJobs": "docs/reference/releases.md",
     "Readiness checks": "docs/reference/checks.md",
+    "Your application's tables": "docs/reference/tables.md",
     Errors: "docs/reference/errors.md",
     "Errors and secrets in reports": "docs/reference/evidence.md",
     Glossary: "docs/reference/glossary.md",

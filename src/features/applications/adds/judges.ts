@@ -13,13 +13,17 @@ import { assessReleaseOutcome } from "../measure/release/assess-outcome.ts";
 import { voidIfReleaseUntested } from "../measure/release/void-untested.ts";
 import { voidIfSparedWasLost } from "../measure/spared-outage.ts";
 import { addStores } from "../measure/stores/add-stores.ts";
+import { addTables } from "../measure/tables/add-tables.ts";
 
 export const judges: readonly RunJudge[] = [
   { assess: assessReleaseOutcome },
   {
     refineObjectives,
     assess: (collected, ...rest) =>
-      addCronJobs(addStores(assessWorkloads(collected, ...rest), collected), collected),
+      [addStores, addTables, addCronJobs].reduce(
+        (opinion, add) => add(opinion, collected),
+        assessWorkloads(collected, ...rest),
+      ),
     reviewAfterCredit: voidIfSparedWasLost,
 
     printFields: ({ workloads }, print) => ({

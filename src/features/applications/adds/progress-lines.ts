@@ -31,6 +31,7 @@ export const progressLines = [
       }),
       "store.checked": null,
       "stores.skipped": null,
+      "tables.compared": null,
     },
     isNeeded: ({ type }) => type === "cronjob.starting",
   },

@@ -138,6 +138,7 @@ export type CauseId =
   | "outside-volume"
   | "asynchronous-replica"
   | "claim-replaced"
+  | "rows-deleted"
   | "no-reconnect"
   | "other-workload";
 
