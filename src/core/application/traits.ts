@@ -12,17 +12,21 @@ import type {
 } from "../kube/objects.ts";
 import { findWorkloadOwner, ownerKind } from "../kube/pod-owner.ts";
 import { type FoundWorkload, readWorkloadStatus } from "../kube/workload-status.ts";
-import { findStateSign, hasOperator } from "./state-sign.ts";
+import { readContainerSettings } from "./container-settings.ts";
+import { HOSTNAME, readSpreadRule } from "./spread-rule.ts";
+import { findStateSign, hasOperator, runsKnownStore } from "./state-sign.ts";
 import type { WorkloadTraits } from "./workload-traits.ts";
 import { type AppWorkload, findServingContainer } from "./workloads.ts";
 
 const KINDS = { deployments: "Deployment", statefulsets: "StatefulSet", daemonsets: "DaemonSet" };
-const HOSTNAME = "kubernetes.io/hostname";
 const DEFAULT_GRACE_S = 30;
 const MAX_PODS = 50;
 
 export interface Autoscaler extends KubeObject {
-  readonly spec?: { readonly scaleTargetRef?: { readonly kind?: string; readonly name?: string } };
+  readonly spec?: {
+    readonly minReplicas?: number;
+    readonly scaleTargetRef?: { readonly kind?: string; readonly name?: string };
+  };
 }
 
 export function readTraits(
@@ -32,7 +36,6 @@ export function readTraits(
 ): WorkloadTraits {
   const { name, controller, pods } = workload;
   const [pod] = pods;
-  const { container, port } = findServingContainer(workload);
   const replicas =
     controller === undefined
       ? pods.length
@@ -51,8 +54,12 @@ export function readTraits(
     name,
     kind,
     replicas,
-    ...(autoscaler && { autoscaler: autoscaler.metadata.name }),
+    ...(autoscaler && {
+      autoscaler: autoscaler.metadata.name,
+      minReplicas: autoscaler.spec?.minReplicas ?? 1,
+    }),
     stateSign: findStateSign(workload),
+    ...(runsKnownStore(workload) && { isStore: true }),
     hasOperator: (controller === undefined ? pods : [controller.object]).some(hasOperator),
     services: workload.services.map(({ metadata }) => metadata.name),
     servicesWithUnready: workload.services
@@ -62,19 +69,53 @@ export function readTraits(
     pods: pods
       .slice(0, MAX_PODS)
       .map(({ metadata, spec }) => ({ name: metadata.name, node: spec?.nodeName ?? "" })),
-    container: container.name ?? "",
-    port,
-    hasReadinessProbe: container.readinessProbe !== undefined,
-    ...readPreStop(container),
-    gracePeriodS: pod?.spec?.terminationGracePeriodSeconds ?? DEFAULT_GRACE_S,
+    ...readPodSettings(workload),
     rolloutStopsAll: controller !== undefined && rolloutStopsAll(controller, replicas),
     ...(controller && surgesExplicitly(controller) && { surges: true }),
+    ...(controller && readRules(controller)),
     placement: readPlacement(controller?.object),
     budgets: own.map((budget) => ({
       name: budget.metadata.name,
       setting: describeBudget(budget),
       blocks: budgetNeed(budget, replicas).needed >= replicas,
+      ...(budgetNeed(budget, replicas).needed === 0 && { allowsAll: true }),
     })),
+  };
+}
+
+/**
+ * Reads the settings of a workload's pods. The template comes first, because the ready pods of a
+ * stuck rollout are those of the release before.
+ */
+function readPodSettings(workload: AppWorkload) {
+  const { container: running, port } = findServingContainer(workload);
+  const declared: Pod["spec"] = workload.controller?.object.spec?.template?.spec;
+  const actual = workload.pods[0]?.spec;
+  const template = declared?.containers?.find(({ name }) => name === running.name);
+  // A webhook may have added a probe or a hook to the pod.
+  const container = { ...running, ...template };
+  return {
+    container: container.name ?? "",
+    port,
+    containers: readContainerSettings(declared?.containers === undefined ? actual : declared),
+    hasReadinessProbe: container.readinessProbe !== undefined,
+    ...readPreStop(container),
+    gracePeriodS:
+      declared?.terminationGracePeriodSeconds ??
+      actual?.terminationGracePeriodSeconds ??
+      DEFAULT_GRACE_S,
+  };
+}
+
+function readRules({ kind, object }: FoundWorkload): Pick<WorkloadTraits, "strategy" | "spread"> {
+  const { type, rollingUpdate } = object.spec?.strategy ?? {};
+  const { maxUnavailable = "25%", maxSurge = "25%" } = rollingUpdate ?? {};
+  const spread = readSpreadRule(object.spec?.template);
+  return {
+    ...(kind === "deployments" && {
+      strategy: { isRecreate: type === "Recreate", maxUnavailable, maxSurge },
+    }),
+    ...(spread && { spread }),
   };
 }
 
@@ -86,7 +127,9 @@ function findOwnerKind(pod: Pod | undefined): string {
 function readPreStop({ lifecycle }: Container): Pick<WorkloadTraits, "hasPreStop" | "preStopS"> {
   if (lifecycle?.preStop === undefined) return { hasPreStop: false };
   const { sleep, exec } = lifecycle.preStop;
-  const inCommand = /^(?:\S*sh -c )?\S*sleep (\d+)s?\b/.exec(exec?.command?.join(" ") ?? "")?.[1];
+  const inCommand = /^(?:\S*sh(?: -\w+)+\s+)?(?:exec )?\S*sleep (\d+)s?\b/.exec(
+    exec?.command?.join(" ") ?? "",
+  )?.[1];
   const preStopS = sleep?.seconds ?? Number(inCommand);
   return { hasPreStop: preStopS !== 0, ...(preStopS > 0 && { preStopS }) };
 }

@@ -219,8 +219,13 @@ export interface HttpCheck {
   readonly httpHeaders?: readonly { readonly name: string; readonly value: string }[];
 }
 
-interface ContainerProbe {
+export interface ContainerProbe {
+  readonly initialDelaySeconds?: number;
+  readonly periodSeconds?: number;
+  readonly timeoutSeconds?: number;
+  readonly failureThreshold?: number;
   readonly httpGet?: HttpCheck;
+  readonly tcpSocket?: { readonly port: number | string };
   readonly grpc?: { readonly port: number; readonly service?: string };
   readonly exec?: { readonly command?: readonly string[] };
 }
@@ -242,6 +247,14 @@ export interface Container {
     readonly readOnly?: boolean;
   }[];
   readonly volumeDevices?: readonly { readonly name: string }[];
+  readonly resources?: {
+    readonly requests?: { readonly cpu?: string; readonly memory?: string };
+    readonly limits?: { readonly memory?: string };
+  };
+  readonly securityContext?: {
+    readonly runAsUser?: number;
+    readonly readOnlyRootFilesystem?: boolean;
+  };
   readonly readinessProbe?: ContainerProbe;
   readonly livenessProbe?: ContainerProbe;
   readonly startupProbe?: ContainerProbe;
@@ -292,6 +305,7 @@ export interface Pod extends KubeObject {
     readonly schedulerName?: string;
     readonly hostNetwork?: boolean;
     readonly terminationGracePeriodSeconds?: number;
+    readonly securityContext?: { readonly runAsUser?: number };
     readonly initContainers?: readonly Container[];
     readonly containers?: readonly Container[];
     readonly volumes?: readonly Volume[];
@@ -466,7 +480,10 @@ export interface KubeEvent extends KubeObject {
     readonly namespace?: string;
     readonly name?: string;
     readonly uid?: string;
+    /** Such as "spec.containers{app}". */
+    readonly fieldPath?: string;
   };
+  readonly firstTimestamp?: string;
   readonly lastTimestamp?: string;
   readonly eventTime?: string;
 }

@@ -12,15 +12,36 @@ export interface PodTemplate {
       readonly args?: readonly string[];
     }[];
     readonly nodeName?: string;
-    readonly topologySpreadConstraints?: readonly unknown[];
+    readonly topologySpreadConstraints?: readonly (TopologyTerm & {
+      readonly whenUnsatisfiable?: string;
+      readonly maxSkew?: number;
+      readonly matchLabelKeys?: readonly string[];
+    })[];
     readonly nodeSelector?: Readonly<Record<string, string>>;
     readonly affinity?: {
       readonly podAffinity?: unknown;
-      readonly podAntiAffinity?: unknown;
+      readonly podAntiAffinity?: {
+        readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly TopologyTerm[];
+        readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly {
+          readonly podAffinityTerm: TopologyTerm;
+        }[];
+      };
       readonly nodeAffinity?: {
         readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
       };
     };
+  };
+}
+
+interface TopologyTerm {
+  readonly topologyKey?: string;
+  readonly labelSelector?: {
+    readonly matchLabels?: Readonly<Record<string, string>>;
+    readonly matchExpressions?: readonly {
+      readonly key: string;
+      readonly operator: "In" | "NotIn" | "Exists" | "DoesNotExist";
+      readonly values?: readonly string[];
+    }[];
   };
 }
 

@@ -6,6 +6,7 @@ import type { Role } from "../../../core/application/roles.ts";
 import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { FromMessage } from "../../../core/records/recorded.ts";
+import type { PodSigns } from "./pod-signs.ts";
 
 /** A workload that a `service` probe was to ask, recorded before the first sample. */
 export interface WorkloadWatched extends FromMessage {
@@ -81,20 +82,36 @@ export interface WorkloadSettled {
   readonly desired: number;
 }
 
+/** An error line that a container logged since the fault, and no pod of its workload before. */
+export interface NewError {
+  readonly container: string;
+  /** The first line of its shape, masked. */
+  readonly line: string;
+  readonly count: number;
+  /** The greater, the more the line says about a cause. */
+  readonly weight: number;
+}
+
 /** The events and last log lines of one pod of a failed workload. */
-export interface PodDiagnosis {
+export interface PodDiagnosis extends PodSigns {
   readonly pod: string;
-  /** The probe whose failure made the kubelet restart a container. */
-  readonly killedBy?: "liveness" | "startup";
+  /** It was deleted, and a StatefulSet's next pod may have its name. */
+  readonly isGone?: true;
+  /** The time of the first kill by a probe, in ms since the run's start. It may be 1 s early. */
+  readonly killedAtMs?: number;
   /** Masked, like `podLog`. Redacted copies of a run drop both, by these names. */
   readonly podEvents: readonly string[];
   /** Empty unless the cluster is disposable. */
   readonly podLog: readonly string[];
+  /** The most telling first. Absent if no log from before the fault was read. Dropped like `podLog`. */
+  readonly podErrors?: readonly NewError[];
   readonly container?: string;
   /** The log is from before the container's last restart. */
   readonly isPrevious?: boolean;
   /** The other workloads that errors in its log name. */
   readonly mentions: readonly string[];
+  /** The other workloads whose address is in its variables, arguments or mounted files. */
+  readonly uses?: readonly string[];
 }
 
 /** The diagnoses of a failed workload's pods. */
@@ -135,6 +152,7 @@ export type CauseId =
   | "asynchronous-replica"
   | "claim-replaced"
   | "no-reconnect"
+  | "changed-dependency"
   | "other-workload";
 
 /** An explanation that fits what the run saw, and the change that removes it. */
