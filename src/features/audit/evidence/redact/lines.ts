@@ -162,7 +162,10 @@ function redactLine(
 
 /** An application's own output may hold names and data that no rule knows. */
 function isDropped(key: string, { dropLostExamples }: LineRedaction): boolean {
-  return key === "podLog" || key === "podEvents" || (key === "lostExamples" && dropLostExamples);
+  return (
+    ["podLog", "podEvents", "podErrors"].includes(key) ||
+    (key === "lostExamples" && dropLostExamples)
+  );
 }
 
 function isReserved(key: string, value: string): boolean {

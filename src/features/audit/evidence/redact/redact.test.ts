@@ -229,11 +229,13 @@ test("a URL probe loses its host but keeps the ID that objectives use", () => {
 });
 
 test("a pod's events and log are dropped, whichever fields are redacted", () => {
-  const line = JSON.stringify({ data: { pods: [{ podLog: ["Ada"], podEvents: ["Ada"] }] } });
+  const line = JSON.stringify({
+    data: { pods: [{ podLog: ["Ada"], podEvents: ["Ada"], podErrors: [{ line: "Ada" }] }] },
+  });
   const { text } = redactLines(line, {
     replace: (plain) => plain,
     tokenOf: () => "#",
     dropLostExamples: false,
   });
-  expect(JSON.parse(text).data.pods).toEqual([{ podLog: [], podEvents: [] }]);
+  expect(JSON.parse(text).data.pods).toEqual([{ podLog: [], podEvents: [], podErrors: [] }]);
 });
