@@ -93,7 +93,9 @@ export function createAnnouncer(
       const findings =
         first &&
         events &&
-        judgeFindings(events).map((each) => printFinding(each, first.language ?? ENGLISH));
+        judgeFindings(events)
+          .filter(({ isQuote }) => isQuote !== true)
+          .map((each) => printFinding(each, first.language ?? ENGLISH));
       for (const line of lines) line.skipWaiting();
       say({
         event: "run.finished",

@@ -48,6 +48,8 @@ export interface Finding<Words = string> {
   readonly isPartial?: true;
   /** A caveat that is on the first screen, whatever the outcome. */
   readonly isAlwaysShown?: true;
+  /** It quotes a pod's log. A suite shows only one such finding, and a webhook gets none. */
+  readonly isQuote?: true;
   /** The deepest cause that the run saw behind it. From 0.7 on. */
   readonly causedBy?: CauseKind;
   readonly cause: Words | null;

@@ -14,6 +14,7 @@ export interface Draft
     | "objective"
     | "isPartial"
     | "isAlwaysShown"
+    | "isQuote"
     | "causedBy"
   > {
   readonly figure?: Text;

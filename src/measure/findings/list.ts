@@ -88,6 +88,7 @@ export function listRunFindings(run: JudgedRun): RunFindings {
       ...(draft.objective !== undefined && { objective: draft.objective }),
       ...(draft.isPartial && { isPartial: true }),
       ...(draft.isAlwaysShown && { isAlwaysShown: true }),
+      ...(draft.isQuote && { isQuote: true }),
       ...(draft.causedBy && { causedBy: draft.causedBy }),
       cause,
       next: fitNextStep(draft, collected),

@@ -144,7 +144,7 @@ export function openRuns(
       ),
     ],
     fixedNotes: [
-      ...tellOnce([...noted.filter(mustBeShown), ...all.filter((each) => each.isAlwaysShown)]),
+      ...tellOnce([...noted.filter(mustBeShown), ...listAlwaysShown(all, lead)]),
       ...(summary?.fixedNotes ?? []),
       ...summarizeNotChecked(notChecked),
     ],
@@ -153,6 +153,13 @@ export function openRuns(
         ? { text: say`Schedule the drills that did not run: ${joinNames(absent)}.`, commands: [] }
         : chooseNext(findings, ending.outcome, notChecked),
   };
+}
+
+/** Keeps one quote of a log, from the leading drill if that has any. */
+function listAlwaysShown(all: readonly Named[], lead: Named | undefined): readonly Named[] {
+  const quotes = all.filter(({ isQuote }) => isQuote);
+  const quote = quotes.find(({ name }) => name === lead?.name) ?? quotes[0];
+  return all.filter((each) => (each.isQuote ? each === quote : each.isAlwaysShown));
 }
 
 /** Ranks the findings of all runs. Among equals, the run that was furthest beyond a limit leads. */
