@@ -2,9 +2,10 @@ import { expect, test, vi } from "vitest";
 import { fakeKube } from "../../../../../test/support/fake-kube.ts";
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
-import type { KubeEvent, KubeObject } from "../../../../core/kube/objects.ts";
+import type { KubeEvent, KubeObject, KubeResource } from "../../../../core/kube/objects.ts";
 import type { PodChange } from "../../core/records.ts";
-import { diagnoseWorkload } from "./diagnose-workload.ts";
+import { type DiagnosisRequest, diagnoseWorkload } from "./diagnose-workload.ts";
+import { readShape } from "./error-lines.ts";
 
 const LOG = [
   "\u001B[31mlogin sword\u001B[0mfish\u0007 and from-env and from-flag",
@@ -46,6 +47,8 @@ async function diagnose({ isDisposable = true, unreadable = "", sinceMs = 0, pre
       kube: { ...fake, raw, list },
       isDisposable,
       sinceMs,
+      faultAtMs: undefined,
+      earlierErrors: null,
       traits: named("shop/web"),
       others: ["shop/db", "shop/api", "blog/db"].map(named),
       pods: [{ pod: "web-0", state: "starting" } as PodChange],
@@ -75,10 +78,10 @@ test("nothing is quoted if the secrets can't be read", async () => {
   expect(found).toMatchObject({ killedBy: "liveness", podEvents: ["Killing"], podLog: [] });
 });
 
-test("only events are read on a cluster that is not disposable", async () => {
+test("only events and pods are read on a cluster that is not disposable", async () => {
   const { found, raw, accesses } = await diagnose({ isDisposable: false });
   expect(found?.podEvents).toEqual(["Killing"]);
-  expect(accesses.map(({ on }) => on)).toEqual(["events"]);
+  expect(accesses.map(({ on }) => on)).toEqual(["events", "pods"]);
   expect(raw).not.toHaveBeenCalled();
 });
 
@@ -95,4 +98,106 @@ test("the kubelet's excuse for a removed container is not taken for its log", as
     isPrevious: false,
     mentions: ["shop/db"],
   });
+});
+
+const stamp = (atS: number, line: string): string =>
+  `${new Date(atS * 1000).toISOString()} ${line}`;
+
+interface Scene {
+  /** By pod, with the kubelet's times. The fault comes at 100 s. */
+  readonly logs?: Readonly<Record<string, readonly string[]>>;
+  readonly earlier?: readonly string[] | null;
+  readonly container?: object;
+  readonly events?: readonly object[];
+  readonly savedLogs?: DiagnosisRequest["savedLogs"];
+}
+
+/** Diagnoses "web-0", which was created with the fault. */
+async function diagnoseScene({
+  logs = {},
+  earlier = [],
+  container,
+  events = [],
+  savedLogs,
+}: Scene) {
+  const fake = fakeKube();
+  const put = (resource: KubeResource, name: string, fields: object) =>
+    fake.put(resource, { metadata: { namespace: "shop", name, uid: "new" }, ...fields });
+  put("secrets", "login", {
+    data: { a: btoa("swordfish"), url: btoa("postgres://api:1234@db/x") },
+  });
+  put("services", "db", { spec: { clusterIP: "10.96.0.7" } });
+  put("pods", "web-0", { spec: { containers: [{ name: "app", ...container }] } });
+  for (const [index, event] of events.entries()) put("events", `e${index}`, event);
+  const raw: KubeClient["raw"] = async (path) => ({
+    status: 200,
+    body: (logs[/pods\/(.*)\/log/.exec(path)?.[1] ?? ""] ?? []).join("\n"),
+  });
+  const named = (name: string) =>
+    ({ name, container: "app", pods: [] }) as unknown as WorkloadTraits;
+  return diagnoseWorkload(
+    {
+      kube: { ...fake, raw },
+      isDisposable: true,
+      sinceMs: 90_000,
+      faultAtMs: 100_000,
+      earlierErrors: earlier?.map(readShape) ?? null,
+      traits: named("shop/web"),
+      others: ["shop/db", "shop/api"].map(named),
+      pods: [{ pod: "web-0", state: "ready" } as PodChange],
+      savedLogs: savedLogs ?? new Map(),
+    },
+    new AbortController().signal,
+  );
+}
+
+test("only errors that no pod logged before the fault are new, and they are masked", async () => {
+  const lines = [
+    stamp(99, "error: cache 1 is cold"),
+    stamp(101, "error: cache 2 is cold"),
+    stamp(102, "error: favicon 7f3a not sent after 20 ms"),
+    stamp(103, "error: login swordfish failed for request 1"),
+    stamp(104, "error: login swordfish failed for request 2"),
+    stamp(105, 'ERROR: relation "feeds" does not exist'),
+    stamp(106, "all is well"),
+  ];
+  const earlier = ["error: favicon 9c01 not sent after 1.5 s"];
+  const [found] = await diagnoseScene({ logs: { "web-0": lines }, earlier });
+  expect(found?.podErrors?.map(({ line, count }) => [line, count])).toEqual([
+    ['ERROR: relation "feeds" does not exist', 1],
+    ["error: login [redacted] failed for request 1", 2],
+  ]);
+  expect(found?.podLog.at(-1)).toBe("all is well");
+});
+
+test("no error is called new if no log from before the fault was read", async () => {
+  const logs = { "web-0": [stamp(101, "error: cache is cold")] };
+  expect((await diagnoseScene({ logs, earlier: null }))[0]).not.toHaveProperty("podErrors");
+});
+
+test("a Service's address in an error names its workload", async () => {
+  const logs = { "web-0": [stamp(101, "dial tcp 10.96.0.7:5432: connection refused")] };
+  expect((await diagnoseScene({ logs }))[0]?.mentions).toEqual(["shop/db"]);
+});
+
+test.each([
+  [{ envFrom: [{ secretRef: { name: "login" } }] }, ["shop/db"]],
+  [{ env: [{ name: "DB_HOST", value: "db" }] }, ["shop/db"]],
+  [{ args: ["--backend", "api:8080"] }, ["shop/api"]],
+  [{ args: ["fetch('http://api.shop.svc/')"] }, ["shop/api"]],
+  [{ env: [{ name: "POSTGRES_DB", value: "api" }], args: ["db", "/api"] }, []],
+])("the settings %j hold the address of %j", async (container, uses) => {
+  expect((await diagnoseScene({ container }))[0]?.uses).toEqual(uses);
+});
+
+test("a kill belongs to the pod that it hit, and not to the next one of that name", async () => {
+  const kill = {
+    involvedObject: { kind: "Pod", name: "web-0", uid: "old" },
+    message: "Container app failed liveness probe, will be restarted",
+    firstTimestamp: "1970-01-01T00:01:44Z",
+    lastTimestamp: "1970-01-01T00:01:50Z",
+  };
+  const [live, gone] = await diagnoseScene({ events: [kill] });
+  expect(live).not.toHaveProperty("killedBy");
+  expect(gone).toMatchObject({ isGone: true, killedContainer: "app", killedAtMs: 14_000 });
 });

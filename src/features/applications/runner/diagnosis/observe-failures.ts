@@ -7,21 +7,24 @@ import { foldRun } from "../../../../measure/fold/fold.ts";
 import type { RunObserver } from "../../../../runner/run/observer.ts";
 import type { RunOptions } from "../../../../runner/run-options.ts";
 import { say } from "../../../../text/say.ts";
-import { bestEffort } from "../../../../util/attempt.ts";
-import { deadline, wallNow } from "../../../../util/clock.ts";
+import { bestEffort, orUnknown } from "../../../../util/attempt.ts";
+import { type Deadline, deadline, wallNow } from "../../../../util/clock.ts";
 import type { PodChange, WorkloadDiagnosed, WorkloadWatched } from "../../core/records.ts";
 import { diagnoseWorkload } from "./diagnose-workload.ts";
-import { type PodLog, readPodLog } from "./pod-log.ts";
+import { type PodLog, readErrorShapes, readPodLog } from "./pod-log.ts";
 
 const READ_WITHIN_MS = 8000;
 const MAX_WORKLOADS = 20;
 const MAX_SAVED_LOGS = 2;
+const MAX_EARLIER_LOGS = 2;
 
 interface Followed extends WorkloadWatched {
   readonly pods: Map<string, PodChange>;
   /** The terminating pods whose logs were asked for. */
   readonly asked: Set<string>;
   readonly savedLogs: Map<string, PodLog>;
+  /** The shapes of the errors that its pods logged before the fault. Null if no log was read. */
+  earlierErrors: Promise<readonly string[] | null>;
   hasFailures: boolean;
 }
 
@@ -44,13 +47,18 @@ export function observeFailures({
   };
 }
 
+function limitReading(signal: AbortSignal): Deadline {
+  return deadline(say`reading the pods' events and logs`, READ_WITHIN_MS, signal);
+}
+
 class EvidenceCollector implements Disposable {
   readonly #kube: KubeClient;
   readonly #isDisposable: boolean;
-  readonly #sinceMs = wallNow().getTime();
   readonly #workloads = new Map<string, Followed>();
   readonly #ended = new AbortController();
   #rows: readonly ProbeRow[] = [];
+  /** In ms since 1970, as the times of log lines are. */
+  #faultAtMs: number | undefined;
 
   constructor(kube: KubeClient, isDisposable: boolean) {
     this.#kube = kube;
@@ -68,8 +76,10 @@ class EvidenceCollector implements Disposable {
         pods: new Map(),
         asked: new Set(),
         savedLogs: new Map(),
+        earlierErrors: Promise.resolve(data.isAdded ? [] : null),
         hasFailures: false,
       });
+    if (type === "step.intent") this.#noteFault();
     if (type === "probes.started") this.#rows = data.rows;
     if (type === "aborted" && (data.by === "stop" || data.by === "signal")) this.#ended.abort();
     if (type === "pods.changed")
@@ -80,23 +90,43 @@ class EvidenceCollector implements Disposable {
         workload.hasFailures ||= data.shots.some(
           ([, code]) => code !== SAMPLE.ok && code !== SAMPLE.notSampled,
         );
-      if (workload.hasFailures && this.#isDisposable) this.#saveLogs(workload);
+      if (this.#isDisposable) this.#saveLogs(workload);
     }
   }
 
+  /** Reads what the pods have logged until the first fault, which may take them and their logs. */
+  #noteFault(): void {
+    if (this.#faultAtMs !== undefined) return;
+    this.#faultAtMs = wallNow().getTime();
+    if (!this.#isDisposable) return;
+    const watched = [...this.#workloads.values()].filter(({ role }) => role !== "left-out");
+    for (const workload of watched.slice(0, MAX_WORKLOADS))
+      workload.earlierErrors = orUnknown(this.#readEarlierErrors(workload));
+  }
+
+  async #readEarlierErrors({ traits }: Followed): Promise<readonly string[] | null> {
+    using limit = limitReading(this.#ended.signal);
+    const source = { kube: this.#kube, traits, faultAtMs: this.#faultAtMs };
+    const shapes = await Promise.all(
+      traits.pods
+        .slice(0, MAX_EARLIER_LOGS)
+        .map(({ name }) => readErrorShapes(source, name, limit.signal)),
+    );
+    const read = shapes.filter((each) => each !== null);
+    return read.length === 0 ? null : [...new Set(read.flat())];
+  }
+
   /** Saves the logs of terminating pods, because a pod's log vanishes with it. */
-  #saveLogs({ traits, pods, asked, savedLogs }: Followed): void {
+  #saveLogs({ traits, pods, asked, savedLogs, hasFailures }: Followed): void {
     const save = async (pod: string): Promise<void> => {
-      using limit = deadline(
-        say`reading the pods' events and logs`,
-        READ_WITHIN_MS,
-        this.#ended.signal,
-      );
-      const log = await readPodLog(this.#kube, traits, pod, limit.signal);
+      using limit = limitReading(this.#ended.signal);
+      const source = { kube: this.#kube, traits, faultAtMs: this.#faultAtMs };
+      const log = await readPodLog(source, pod, limit.signal);
       if (log !== null) savedLogs.set(pod, log);
     };
-    for (const { pod, state } of pods.values()) {
+    for (const { pod, state, restarts } of pods.values()) {
       if (state !== "terminating" || asked.has(pod) || asked.size >= MAX_SAVED_LOGS) continue;
+      if (!hasFailures && restarts === 0) continue;
       asked.add(pod);
       void bestEffort(save(pod));
     }
@@ -112,19 +142,25 @@ class EvidenceCollector implements Disposable {
       .filter(({ verdict }) => verdict === "missed")
       .flatMap(({ name }) => this.#workloads.get(name) ?? [])
       .slice(0, MAX_WORKLOADS);
-    using limit = deadline(say`reading the pods' events and logs`, READ_WITHIN_MS, signal);
-    const diagnosed = await Promise.all(failed.map((each) => this.#diagnose(each, limit.signal)));
+    using limit = limitReading(signal);
+    const sinceMs = wallNow().getTime() - journal.nowMs();
+    const diagnosed = await Promise.all(
+      failed.map((each) => this.#diagnose(each, sinceMs, limit.signal)),
+    );
     for (const data of diagnosed) journal.append({ type: "workload.diagnosed", data });
   }
 
   async #diagnose(
-    { traits, pods, savedLogs }: Followed,
+    { traits, pods, savedLogs, earlierErrors }: Followed,
+    sinceMs: number,
     signal: AbortSignal,
   ): Promise<WorkloadDiagnosed> {
     const request = {
       kube: this.#kube,
       isDisposable: this.#isDisposable,
-      sinceMs: this.#sinceMs,
+      sinceMs,
+      faultAtMs: this.#faultAtMs,
+      earlierErrors: await earlierErrors,
       traits,
       others: [...this.#workloads.values()]
         .map((each) => each.traits)
