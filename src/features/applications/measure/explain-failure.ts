@@ -2,11 +2,13 @@
 // the run's pod changes and failed requests, and applies the rules in `causes/` to them.
 
 import type { Disruption } from "../../../core/application/disruption.ts";
+import { opFacts } from "../../../core/operations/index.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
 import type { Evidence } from "../../../measure/recovery.ts";
 import type { WorkloadWatched } from "../core/records.ts";
 import type { Cause } from "./causes/cause.ts";
 import { explainCrashes } from "./causes/crashes.ts";
+import { findDownDependencies } from "./causes/dependencies.ts";
 import {
   type AskedSeries,
   listBursts,
@@ -15,10 +17,18 @@ import {
 } from "./causes/failed-requests.ts";
 import type { Course, Failure } from "./causes/failure.ts";
 import { explainHandover } from "./causes/handover.ts";
+import { findManifest } from "./causes/manifest.ts";
 import { listObservations } from "./causes/observations.ts";
 import { explainByOthers, explainRoutes } from "./causes/other-workloads.ts";
 import { explainLostQuorum, explainOutage } from "./causes/outages.ts";
-import { listArrivals, listTerminations, wasKilledByFault } from "./causes/pod-events.ts";
+import {
+  LAG_MS,
+  listArrivals,
+  listDropouts,
+  listTerminations,
+  wasKilledByFault,
+} from "./causes/pod-events.ts";
+import { explainLooseBudget, fitToSettings } from "./causes/present-settings.ts";
 import type { JudgedWorkload } from "./judged-workload.ts";
 import { listSpansWithoutReadyPod, type PodPhase, readPodHistory } from "./pod-history.ts";
 import { explainRelease } from "./release/explain-release.ts";
@@ -70,15 +80,24 @@ export function explainFailure(
 function listCauses(failure: Failure): readonly Cause[] {
   const routes = explainRoutes(failure);
   const own = { ...failure, requests: routes.rest };
+  const { blamed, explained } = findDownDependencies(own);
+  // The manifest is only asked about the requests that no dependency explains.
+  const rest = { ...own, requests: own.requests.filter((request) => !explained.has(request)) };
+  const byOthers = explainByOthers(own, blamed);
+  const seen = [...explainCrashes(own), ...explainOutage(rest), ...explainLooseBudget(rest)];
+  const withoutPod = rest.requests.filter(({ pods }) => pods === "none");
+  // The time in which the fault itself had taken all of its pods is no guess, and may weigh more.
+  const isMainlyOthers =
+    blamed.length > 0 &&
+    explained.size >= withoutPod.length &&
+    !seen.some(({ id }) => id === "blocking-budget");
   return [
     // A store without its quorum fails its probes too, so this comes first.
     ...explainLostQuorum(own),
-    ...explainCrashes(own),
-    ...explainOutage(own),
-    ...explainHandover(own),
+    ...(isMainlyOthers ? [...byOthers, ...seen] : [...seen, ...byOthers]),
+    ...explainHandover(rest),
     ...routes.causes,
-    ...explainByOthers(own),
-  ];
+  ].map((cause) => fitToSettings(cause, failure));
 }
 
 function readFailure(
@@ -87,16 +106,38 @@ function readFailure(
   evidence: Measured,
 ): Failure {
   const { name } = watched.traits;
+  // The fault may have spared this workload, and killed the pods of one that it needs.
+  const disruptions = [disruption ?? [], listDisruptions({ entries })].flat();
   const fault = evidence.windows.find(({ isFault }) => isFault);
   const faultAtMs = fault?.buildUpAtMs ?? fault?.faultAtMs ?? 0;
   const readCourse = ({ traits, probes }: WorkloadWatched): Course => {
     const history = readPodHistory({ entries }, traits.name);
-    const times = readPodTimes(history, disruption, faultAtMs);
+    const times = readPodTimes(history, disruptions, faultAtMs);
     const requests = listFailedRequests(listAsked(probes, evidence), times, faultAtMs);
-    return { traits, history, outages: times?.outages ?? [], requests };
+    return {
+      traits,
+      history,
+      outages: times?.outages ?? [],
+      stalls: times?.stalls ?? [],
+      requests,
+    };
   };
+  const diagnoses = entries.flatMap(({ type, data }) =>
+    type === "workload.diagnosed" && data.workload === name ? data.pods : [],
+  );
+  const steps = listReleaseSteps({ entries });
+  const manifest = findManifest(watched.traits, steps, diagnoses);
   return {
     ...readCourse(watched),
+    // The pods that arrive decide whether requests come too early.
+    traits: {
+      ...watched.traits,
+      ...(steps.length === 0 && { hasReadinessProbe: manifest.hasReadinessProbe }),
+    },
+    initial: watched.traits,
+    manifest,
+    release: steps.at(-1)?.to,
+    untilMs: Number.POSITIVE_INFINITY,
     type: disruption?.type,
     lostNodes: disruption?.type === "node" ? (disruption.nodes ?? []) : [],
     faultAtMs,
@@ -106,9 +147,7 @@ function readFailure(
       ({ type, data }) =>
         type === "workload.settled" && data.workload === name && data.status === "crash-looping",
     ),
-    diagnoses: entries.flatMap(({ type, data }) =>
-      type === "workload.diagnosed" && data.workload === name ? data.pods : [],
-    ),
+    diagnoses,
     others: entries.flatMap(({ type, data }) =>
       type === "workload.watched" && data.traits.name !== name && data.role !== undefined
         ? [readCourse(data)]
@@ -117,20 +156,39 @@ function readFailure(
   };
 }
 
+function listDisruptions({ entries }: Journaled): readonly Disruption[] {
+  return entries.flatMap(({ type, data }) =>
+    type === "act" && data.ok && data.phase === "break"
+      ? (opFacts(data.op).disrupts?.(data.op, data.evidence) ?? [])
+      : [],
+  );
+}
+
 function readPodTimes(
   history: readonly PodPhase[],
-  disruption: Disruption | undefined,
+  disruptions: readonly Disruption[],
   faultAtMs: number,
 ): PodTimes | null {
   if (history.length === 0) return null;
-  const killed = history.filter((phase) => wasKilledByFault(phase, disruption, faultAtMs));
+  const killed = history.filter((phase) =>
+    disruptions.some((each) => wasKilledByFault(phase, each, faultAtMs)),
+  );
   const actual = history.map((phase) =>
     killed.includes(phase) ? { ...phase, untilMs: faultAtMs } : phase,
   );
+  // A workload that was down all along explains nothing that began with the fault.
+  const outages = listSpansWithoutReadyPod(actual).filter(
+    ({ fromMs }) => fromMs > (history[0]?.atMs ?? 0),
+  );
+  // Of many kills, the API may report the first before the fault counts as injected.
+  const aimedAt = history.filter((phase) =>
+    disruptions.some((each) => wasKilledByFault({ ...phase, untilMs: Infinity }, each, faultAtMs)),
+  );
+  const dropoutsMs = listDropouts(history, aimedAt);
   return {
-    // A workload that was down all along explains nothing that began with the fault.
-    outages: listSpansWithoutReadyPod(actual).filter(
-      ({ fromMs }) => fromMs > (history[0]?.atMs ?? 0),
+    outages,
+    stalls: outages.filter(({ fromMs }) =>
+      dropoutsMs.some((atMs) => atMs <= fromMs && atMs >= fromMs - LAG_MS),
     ),
     deaths: killed.map(({ untilMs }) => ({ fromMs: faultAtMs, toMs: untilMs })),
     terminations: listTerminations(history),

@@ -1,55 +1,38 @@
 // The reasons that a workload's containers stopped again, or never became ready, after the fault.
 import { say } from "../../../../text/say.ts";
+import { cureExit, cureMemory, cureProbe } from "../../core/container-cures.ts";
+import type { PodDiagnosis } from "../../core/records.ts";
 import type { PodPhase } from "../pod-history.ts";
-import type { Cause, Explanation } from "./cause.ts";
+import { applyCure, findSettings } from "./apply-cure.ts";
+import type { Cause } from "./cause.ts";
 import type { Failure } from "./failure.ts";
 import { splitByPod } from "./pod-events.ts";
+import { explainProbeKill } from "./probe-kills.ts";
 
 /** Finds why a workload's containers died or stayed unready: a probe, memory or a crash loop. */
 export function explainCrashes(failure: Failure): readonly Cause[] {
-  const {
-    traits: { name },
-    history,
-    isCrashLooping,
-  } = failure;
-  const killed = describeProbeKill(failure);
-  if (killed !== null) return [{ id: "killed-by-probe", ...killed, patch: "" }];
-  if (splitByPod(history).some((own) => ranOutOfMemory(own, failure))) {
-    return [
-      {
-        id: "out-of-memory",
-        what: say`Likely cause: a container of ${name} ran out of memory (OOMKilled).`,
-        advice: say`Raise its memory limit, or make it use less.`,
-        patch: "",
-      },
-    ];
-  }
-  if (!isCrashLooping) return explainUnready(failure);
-  return [
-    {
-      id: "crash-loop",
-      what: say`Likely cause: a container of ${name} keeps exiting after it starts (CrashLoopBackOff).`,
-      advice: say`Fix the error in its log.`,
-      patch: "",
-    },
-  ];
+  const cause =
+    explainProbeKill(failure) ??
+    explainMemory(failure) ??
+    (failure.isCrashLooping ? explainCrashLoop(failure) : explainUnready(failure));
+  return cause === null ? [] : [cause];
 }
 
-function explainUnready({ traits: { name }, history, diagnoses }: Failure): readonly Cause[] {
-  const unready = diagnoses.find(
-    ({ pod, podEvents }) =>
-      history.findLast((phase) => phase.pod === pod)?.state === "starting" &&
-      podEvents.some((line) => line.includes("Readiness probe failed")),
-  );
-  if (unready === undefined) return [];
-  return [
-    {
-      id: "never-ready",
-      what: say`Likely cause: pod ${unready.pod} of ${name} runs, but keeps failing its readiness probe.`,
-      advice: say`Check its events and log in the report for what it is waiting for.`,
-      patch: "",
-    },
-  ];
+function explainMemory(failure: Failure): Cause | null {
+  const { traits, history, diagnoses, initial } = failure;
+  const pod = splitByPod(history).find((own) => ranOutOfMemory(own, failure))?.[0]?.pod;
+  if (pod === undefined) return null;
+  const cause: Cause = {
+    id: "out-of-memory",
+    what: say`Likely cause: a container of ${traits.name} ran out of memory (OOMKilled).`,
+    advice: say`Raise its memory limit, or make it use less.`,
+    patch: "",
+  };
+  const killed = diagnoses.find(({ stopped }) => stopped?.reason === "OOMKilled");
+  const diagnosis = killed ?? diagnoses.find((each) => each.pod === pod) ?? { pod };
+  const container = findSettings(diagnosis, killed?.stopped?.container, failure);
+  const earlier = initial.containers?.find(({ name }) => name === container?.name);
+  return applyCure(cause, diagnosis, container, (each) => cureMemory(each, earlier), failure);
 }
 
 /**
@@ -61,27 +44,45 @@ function ranOutOfMemory(own: readonly PodPhase[], { faultAtMs }: Failure): boole
   return kills.some(({ restarts }) => restarts > (old?.restarts ?? -1));
 }
 
-function describeProbeKill({
-  traits: { name },
-  diagnoses,
-  history,
-  isCrashLooping,
-}: Failure): Explanation | null {
-  const killed = diagnoses.find(({ killedBy }) => killedBy !== undefined);
-  if (killed === undefined) return null;
-  if (killed.killedBy === "startup")
-    return {
-      what: say`Likely cause: the startup probe of ${name} kills it before it has started.`,
-      advice: say`Check its log, and raise the probe's failureThreshold if it is only slow.`,
-    };
-  const hasRecovered = history.findLast(({ pod }) => pod === killed.pod)?.state === "ready";
-  return hasRecovered && !isCrashLooping
-    ? {
-        what: say`Likely cause: the liveness probe of ${name} failed, so Kubernetes restarted it.`,
-        advice: say`Make the probe check only the process itself, and cover a slow start with a startupProbe.`,
-      }
-    : {
-        what: say`Likely cause: the liveness probe of ${name} kills it before it has started.`,
-        advice: say`Add a startupProbe that allows for its slowest start.`,
-      };
+function explainCrashLoop(failure: Failure): Cause {
+  const cause: Cause = {
+    id: "crash-loop",
+    what: say`Likely cause: a container of ${failure.traits.name} keeps exiting after it starts (CrashLoopBackOff).`,
+    advice: say`Fix the error in its log.`,
+    patch: "",
+  };
+  const crashing = failure.diagnoses.find(({ stopped, isGone }) => stopped && isGone !== true);
+  if (crashing === undefined) return cause;
+  const container = findSettings(crashing, crashing.stopped?.container, failure);
+  return applyCure(cause, crashing, container, (each) => cureExit(each, crashing), failure);
+}
+
+function explainUnready(failure: Failure): Cause | null {
+  const { traits, history, diagnoses } = failure;
+  const findFailure = ({ probeFailures = [] }: PodDiagnosis) =>
+    probeFailures.find(({ name }) => name === "readinessProbe");
+  const unready = diagnoses.find(
+    (each) =>
+      each.isGone !== true &&
+      history.findLast(({ pod }) => pod === each.pod)?.state === "starting" &&
+      (findFailure(each) !== undefined ||
+        each.podEvents.some((line) => line.includes("Readiness probe failed"))),
+  );
+  if (unready === undefined) return null;
+  const cause: Cause = {
+    id: "never-ready",
+    what: say`Likely cause: pod ${unready.pod} of ${traits.name} runs, but keeps failing its readiness probe.`,
+    advice: say`Check its events and log in the report for what it is waiting for.`,
+    patch: "",
+  };
+  const probe = findFailure(unready);
+  if (probe === undefined) return cause;
+  const container = findSettings(unready, probe.container, failure);
+  return applyCure(
+    cause,
+    unready,
+    container,
+    (each) => cureExit(each, unready) ?? cureProbe(each, probe),
+    failure,
+  );
 }

@@ -27,6 +27,7 @@ export interface FailedRequest extends Span {
 
 export interface PodTimes {
   readonly outages: readonly Span[];
+  readonly stalls: readonly Span[];
   readonly deaths: readonly Span[];
   readonly terminations: readonly Span[];
   readonly arrivalsMs: readonly number[];

@@ -16,6 +16,8 @@ export interface Course {
   readonly history: readonly PodPhase[];
   /** The times without a ready pod. */
   readonly outages: readonly Span[];
+  /** The outages that began as a pod crashed or turned unready, although the fault had spared it. */
+  readonly stalls: readonly Span[];
   /** In the order in which they were sent. */
   readonly requests: readonly FailedRequest[];
 }
@@ -24,6 +26,14 @@ export interface Failure extends Course {
   /** Undefined if no fault reached its pods. */
   readonly type: Disruption["type"] | undefined;
   readonly faultAtMs: number;
+  /** The start of the release's next step, or Infinity. */
+  readonly untilMs: number;
+  /** Its settings before the run. In a release's step, `traits` are those of that step. */
+  readonly initial: WorkloadTraits;
+  /** The settings of its newest release, which advice must fit. */
+  readonly manifest: WorkloadTraits;
+  /** The release to which the run changed last, if it changed any. */
+  readonly release: "old" | "new" | undefined;
   readonly lostNodes: readonly string[];
   /** A page that suits a readiness probe; null if none was asked. */
   readonly path: string | null;

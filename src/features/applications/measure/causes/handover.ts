@@ -4,13 +4,23 @@
 
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import { SAMPLE } from "../../../../core/probe.ts";
+import { joinSentences } from "../../../../measure/fold/words.ts";
 import type { Span } from "../../../../measure/spans.ts";
-import { say } from "../../../../text/say.ts";
-import type { Cause } from "./cause.ts";
+import { say, type Text } from "../../../../text/say.ts";
+import { describeCheck } from "../../core/container-cures.ts";
+import { blameOldRelease, type Cause } from "./cause.ts";
 import { type FailedRequest, isCommon, isUnanswered, listBursts } from "./failed-requests.ts";
 import type { Failure } from "./failure.ts";
 import { mayBeSecondHand } from "./other-workloads.ts";
-import { drainTimePatch, gracePatch, longerGraceS, PRE_STOP_S, readinessPatch } from "./patches.ts";
+import {
+  drainTimePatch,
+  findServing,
+  gracePatch,
+  longerGraceS,
+  PRE_STOP_S,
+  pagePatch,
+  readinessPatch,
+} from "./patches.ts";
 import { LAG_MS } from "./pod-events.ts";
 import { warnOfSecondCopy } from "./state.ts";
 import { explainUnreadyEndpoints } from "./unready-endpoints.ts";
@@ -43,22 +53,36 @@ export function explainHandover(failure: Failure): readonly Cause[] {
 }
 
 function findEarlyTraffic(failure: Failure): Cause | null {
-  const { traits, path, requests } = failure;
+  const { traits, manifest, path, requests } = failure;
   const { name, container, hasReadinessProbe } = traits;
   const isWarmingUp = hasWarmUp(failure);
-  if (!hasReadinessProbe && (isWarmingUp || isCommon(requests, mayHaveMetClosedPort)))
-    return {
+  if (!hasReadinessProbe && (isWarmingUp || isCommon(requests, mayHaveMetClosedPort))) {
+    const cause: Cause = {
       id: "no-readiness-probe",
       what: say`Likely cause: ${name} has no readiness probe, so new pods get requests before they can answer.`,
       advice: say`Add a readiness probe to container "${container}".`,
       patch: readinessPatch(traits, path),
     };
-  if (!isWarmingUp) return null;
-  return {
+    return manifest.hasReadinessProbe ? blameOldRelease(cause) : cause;
+  }
+  return isWarmingUp ? explainEarlyReadiness(failure) : null;
+}
+
+function explainEarlyReadiness({ traits, manifest, path }: Failure): Cause {
+  const { name, container } = traits;
+  const cause: Cause = {
     id: "ready-too-early",
     what: say`Likely cause: new pods of ${name} pass their readiness probe before they can serve.`,
     advice: say`Make the probe of container "${container}" fail until real requests succeed.`,
     patch: "",
+  };
+  const [probe, newest] = [traits, manifest].map((each) => findServing(each)?.readinessProbe);
+  if (probe === undefined || newest === undefined) return cause;
+  if (probe.check === "tcpSocket" && newest.check !== "tcpSocket") return blameOldRelease(cause);
+  return {
+    ...cause,
+    advice: say`Give the readinessProbe of container "${container}" a check that fails until real requests succeed, instead of ${describeCheck(newest)}.`,
+    patch: newest.check === "tcpSocket" && path !== null ? pagePatch(manifest, path) : "",
   };
 }
 
@@ -107,8 +131,8 @@ export function hasTimeToDrain({ hasPreStop, gracePeriodS }: WorkloadTraits): bo
   return hasPreStop && gracePeriodS >= PRE_STOP_S;
 }
 
-function findNoTimeToDrain({ traits, requests }: Failure): Cause | null {
-  const { name, container, hasPreStop, hasReadinessProbe, gracePeriodS } = traits;
+function findNoTimeToDrain({ traits, manifest, requests }: Failure): Cause | null {
+  const { name, hasPreStop, hasReadinessProbe, gracePeriodS } = traits;
   const metStoppedPod = (request: FailedRequest): boolean => {
     // A pod that lingered may have served on, while a new one refused.
     const isAmbiguous = !hasReadinessProbe && mayHaveMetClosedPort(request);
@@ -122,19 +146,25 @@ function findNoTimeToDrain({ traits, requests }: Failure): Cause | null {
     (each) => isUnanswered(each) && (each.pods === "unknown" || metStoppedPod(each)),
   );
   if (hasTimeToDrain(traits) || !isSeen) return null;
-  const explanation = hasPreStop
-    ? {
-        what: say`Likely cause: ${name} has no time to drain, because its pods are killed after ${gracePeriodS} s.`,
-        advice: say`Raise terminationGracePeriodSeconds to ${longerGraceS(traits)}.`,
-      }
-    : {
-        what: say`Likely cause: ${name} has no time to drain, so it stops while nodes still send it requests.`,
-        advice: say`Let container "${container}" wait ${PRE_STOP_S} s in a preStop hook.`,
-      };
-  return { id: "no-time-to-drain", ...explanation, patch: drainTimePatch(traits) };
+  const cause: Cause = {
+    id: "no-time-to-drain",
+    what: hasPreStop
+      ? say`Likely cause: ${name} has no time to drain, because its pods are killed after ${gracePeriodS} s.`
+      : say`Likely cause: ${name} has no time to drain, so it stops while nodes still send it requests.`,
+    advice: manifest.hasPreStop
+      ? adviseLongerGrace(manifest)
+      : say`Let container "${manifest.container}" wait ${PRE_STOP_S} s in a preStop hook.`,
+    patch: drainTimePatch(manifest),
+  };
+  return hasTimeToDrain(manifest) ? blameOldRelease(cause) : cause;
 }
 
-function findCutRequests({ traits, requests }: Failure): Cause | null {
+function adviseLongerGrace(traits: WorkloadTraits): Text {
+  return say`Raise terminationGracePeriodSeconds from ${traits.gracePeriodS} to ${longerGraceS(traits)}.`;
+}
+
+function findCutRequests(failure: Failure): Cause | null {
+  const { traits, requests } = failure;
   const { name, gracePeriodS, hasReadinessProbe } = traits;
   const isCutAt = (matches: (request: FailedRequest, termination: Span) => boolean): boolean =>
     isCommon(requests, (request) => {
@@ -149,16 +179,7 @@ function findCutRequests({ traits, requests }: Failure): Cause | null {
     const killMs = span.fromMs + gracePeriodS * 1000;
     return Math.abs(toMs - killMs) <= LAG_MS + 500 && span.toMs >= killMs - LAG_MS / 2;
   };
-  if (isCutAt(isAtKill))
-    return gracePeriodS < PRE_STOP_S
-      ? null
-      : {
-          id: "killed-while-serving",
-          what: say`Likely cause: pods of ${name} were still serving when their grace period of ${gracePeriodS} s ended.`,
-          advice: say`Make them finish their requests and close connections at SIGTERM, and allow enough time for that.`,
-          // More time doesn't help a server that ignores SIGTERM.
-          patch: outlastsGrace(requests, traits) ? gracePatch(traits) : "",
-        };
+  if (isCutAt(isAtKill)) return gracePeriodS < PRE_STOP_S ? null : explainKill(failure);
   // Without a hook, quick requests are cut only because nodes still send them.
   const isAtSigterm = (request: FailedRequest, span: Span): boolean =>
     isAfterSigterm(request, span, traits) &&
@@ -172,9 +193,28 @@ function findCutRequests({ traits, requests }: Failure): Cause | null {
   };
 }
 
-function outlastsGrace(
-  requests: readonly FailedRequest[],
-  { gracePeriodS }: WorkloadTraits,
-): boolean {
-  return requests.some(({ placed }) => (placed.slowPageMs ?? 0) + LAG_MS > gracePeriodS * 1000);
+function explainKill({ traits, manifest, requests }: Failure): Cause {
+  const { name, gracePeriodS, preStopS = 0 } = traits;
+  const cause: Cause = {
+    id: "killed-while-serving",
+    what: say`Likely cause: pods of ${name} were still serving when their grace period of ${gracePeriodS} s ended.`,
+    advice: say`Make them finish their requests and close connections at SIGTERM.`,
+    patch: "",
+  };
+  const slowestMs = Math.max(...new Set(requests.map(({ placed }) => placed.slowPageMs ?? 0)));
+  const lacksTime = (each: WorkloadTraits): boolean =>
+    (each.preStopS ?? 0) * 1000 + slowestMs + LAG_MS > each.gracePeriodS * 1000;
+  // More time doesn't help a server that ignores SIGTERM.
+  if (!lacksTime(traits)) return cause;
+  if (!lacksTime(manifest)) return blameOldRelease(cause);
+  const why =
+    preStopS > 0
+      ? say`That time includes the ${preStopS} s of the preStop hook.`
+      : say`Its slowest requests need more time than that.`;
+  return {
+    ...cause,
+    what: joinSentences(cause.what, why),
+    advice: adviseLongerGrace(manifest),
+    patch: gracePatch(manifest),
+  };
 }

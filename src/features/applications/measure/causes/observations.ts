@@ -114,6 +114,7 @@ function quoteDiagnosis({
   pod,
   podEvents,
   podLog,
+  podErrors = [],
   container = "",
   isPrevious,
 }: PodDiagnosis): readonly Observation<Text>[] {
@@ -122,6 +123,10 @@ function quoteDiagnosis({
       ? say`Last log lines of container "${container}" in pod ${pod}, before it restarted:`
       : say`Last log lines of container "${container}" in pod ${pod}:`;
   return [
+    {
+      text: say`Errors that are new in the log of pod ${pod} since the fault:`,
+      output: podErrors.map(({ line, count }) => (count > 1 ? `${line} (×${count})` : line)),
+    },
     { text: say`Events of pod ${pod}:`, output: podEvents },
     { text: title, output: podLog },
   ].filter(({ output }) => output.length > 0);

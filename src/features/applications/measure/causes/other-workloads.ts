@@ -6,12 +6,18 @@ import { mergeSpans, type Span } from "../../../../measure/spans.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import type { Cause } from "./cause.ts";
+import {
+  blameDependencies,
+  isNamed,
+  isStoreBeside,
+  pickLikeliest,
+  RECONNECT_MS,
+} from "./dependencies.ts";
 import { type FailedRequest, isCommon, isUnanswered, listBursts } from "./failed-requests.ts";
 import type { Course, Failure } from "./failure.ts";
 import { isNear, LAG_MS, listArrivals, listTerminations } from "./pod-events.ts";
 
 const TIGHT_SHARE = 0.8;
-const RECONNECT_MS = 5000;
 /** A client that takes longer to use a dependency that is back has a fault of its own. */
 const SLOW_RECONNECT_MS = 10_000;
 
@@ -73,25 +79,39 @@ export function mayBeSecondHand(failure: Failure): boolean {
   );
 }
 
-/** Finds another workload whose outage or restart explains this one's failure. */
-export function explainByOthers(failure: Failure): readonly Cause[] {
+/**
+ * Finds another workload whose outage or restart explains this one's failure. `down` are those that
+ * had no ready pod at the time.
+ */
+export function explainByOthers(failure: Failure, down: readonly Course[]): readonly Cause[] {
   const { traits, type, others } = failure;
-  const suspects = others.filter((other) => type === undefined || isLogged(other, failure));
-  const outlasted = suspects.filter(
-    (other) => outlastsRestart(failure, other) || reconnectsSlowly(failure, other),
-  );
+  const suspects = others.filter((other) => type === undefined || isNamed(other, failure));
+  const outlasted = others
+    .filter(
+      (other) =>
+        suspects.includes(other) ||
+        (isStoreBeside(other, failure) && beganInOutage(failure, other)),
+    )
+    .filter((other) => outlastsRestart(failure, other) || reconnectsSlowly(failure, other));
   if (outlasted.length > 0) return [explainOutlasting(failure, pickLikeliest(outlasted, failure))];
+  if (down.length > 0) return blameDependencies(down, failure);
   const requests = failure.requests.filter(
     ({ pods, error }) => type === undefined || (pods !== "none" && error === "answer"),
   );
-  const failing = suspects.filter((other) => isMostlyWithin(requests, listTrouble(other, failure)));
-  if (failing.length === 0) return [];
-  const blames = pickLikeliest(failing, failure).map((other) => other.traits.name);
-  const names = abbreviateList(blames);
-  const what = failing.every(({ outages }) => isMostlyWithin(requests, outages))
-    ? say`Likely cause: ${traits.name} failed while ${names} had no ready pod.`
-    : say`Likely cause: ${traits.name} failed while requests to ${names} failed too.`;
-  return [{ id: "other-workload", what, advice: say`Fix that first.`, patch: "", blames }];
+  const failing = pickLikeliest(
+    suspects.filter((other) => isMostlyWithin(requests, listTrouble(other, failure))),
+    failure,
+  );
+  if (failing.every(({ outages }) => isMostlyWithin(requests, outages)))
+    return blameDependencies(failing, failure);
+  const names = abbreviateList(failing.map((other) => other.traits.name));
+  const what = say`Likely cause: ${traits.name} failed while requests to ${names} failed too.`;
+  return blameDependencies(failing, failure).map((cause) => ({ ...cause, what }));
+}
+
+/** Whether a workload's first request failed while the other one had no ready pod. */
+export function beganInOutage({ requests: [first] }: Failure, { outages }: Course): boolean {
+  return first !== undefined && outages.some((span) => isNear(first, span));
 }
 
 function explainOutlasting(failure: Failure, outlasted: readonly Course[]): Cause {
@@ -116,11 +136,6 @@ function explainOutlasting(failure: Failure, outlasted: readonly Course[]): Caus
     blames,
     ...(outlastedMs >= RECONNECT_MS && { outlastedMs }),
   };
-}
-
-function pickLikeliest(candidates: readonly Course[], failure: Failure): readonly Course[] {
-  const logged = candidates.filter((other) => isLogged(other, failure));
-  return logged.length > 0 ? logged : candidates;
 }
 
 /** The moment from which a workload had its new pods, and failed no more requests. */
@@ -150,16 +165,12 @@ function reconnectsSlowly(failure: Failure, other: Course): boolean {
   );
 }
 
-function isLogged({ traits }: Course, { diagnoses }: Failure): boolean {
-  return diagnoses.some(({ mentions }) => mentions.includes(traits.name));
-}
-
 /**
- * Lists the times in which another workload was failing. Its error pages count only if a log names
- * it, because two workloads may warm up side by side.
+ * Lists the times in which another workload was failing. Its error pages count only if this one
+ * names it, because two workloads may warm up side by side.
  */
 function listTrouble(other: Course, failure: Failure): readonly Span[] {
-  const failed = isLogged(other, failure) ? other.requests : other.requests.filter(isUnanswered);
+  const failed = isNamed(other, failure) ? other.requests : other.requests.filter(isUnanswered);
   return [...other.outages, ...listBursts(failed)];
 }
 

@@ -39,6 +39,24 @@ export function listArrivals(history: readonly PodPhase[], faultAtMs: number): r
   );
 }
 
+/** Lists the times at which a ready pod crashed or turned unready, unless it had been `killed`. */
+export function listDropouts(
+  history: readonly PodPhase[],
+  killed: readonly PodPhase[],
+): readonly number[] {
+  return splitByPod(history).flatMap((own) =>
+    own
+      .filter(({ state }, index) => {
+        const next = own[index + 1]?.state;
+        if (state !== "ready" || (next !== "unready" && next !== "starting")) return false;
+        // A status may report the restart before it takes back the old container's readiness.
+        const readySince = own.slice(0, index).findLastIndex((each) => each.state !== "ready") + 1;
+        return !own.slice(readySince, index + 1).some((each) => killed.includes(each));
+      })
+      .map(({ untilMs }) => untilMs),
+  );
+}
+
 /** Whether the fault killed the pod during this phase, in which the API went on calling it ready. */
 export function wasKilledByFault(
   { workload, pod, node, state, atMs, untilMs }: PodPhase,
