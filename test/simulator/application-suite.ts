@@ -37,6 +37,8 @@ export interface SuiteScenario {
   /** How "web" copes without "store" in the last drill. */
   readonly atLast?: Habit;
   readonly set?: Values;
+  /** The log of "web" whenever it is read. */
+  readonly webLog?: () => string;
   readonly prepare?: (cluster: Cluster) => void;
 }
 
@@ -68,18 +70,17 @@ function addShop(cluster: Cluster): void {
 }
 
 /** The model's pods have no logs. */
-function withWebLog(kube: KubeClient): KubeClient {
+function withWebLog(kube: KubeClient, log = () => "error: store timed out\n"): KubeClient {
   return {
     ...kube,
     raw: async (path, ...rest) =>
-      /\/pods\/web-.*\/log\?/.test(path)
-        ? { status: 200, body: "error: store timed out\n" }
-        : kube.raw(path, ...rest),
+      /\/pods\/web-.*\/log\?/.test(path) ? { status: 200, body: log() } : kube.raw(path, ...rest),
   };
 }
 
 /** Returns a function that gives the runs in a language. */
-export async function simulateSuite({ drills = DRILLS, atLast, set, prepare }: SuiteScenario) {
+export async function simulateSuite(scenario: SuiteScenario) {
+  const { drills = DRILLS, atLast, set, prepare, webLog } = scenario;
   const playbooks = await Promise.all(
     drills.map((name) => loadShipped(`application/${name}`, set)),
   );
@@ -98,7 +99,7 @@ export async function simulateSuite({ drills = DRILLS, atLast, set, prepare }: S
   prepare?.(world.cluster());
   await world.clock.run(() => sleep(60_000, NEVER));
   const opened = await openTarget(world);
-  const target = { ...opened, kube: opened.kube && withWebLog(opened.kube) };
+  const target = { ...opened, kube: opened.kube && withWebLog(opened.kube, webLog) };
   const home = mkdtempSync(join(tmpdir(), "firedrill-suite-"));
   const ran: (Omit<RunDone, "record" | "shown"> & { events: RunEvent[] })[] = [];
   try {

@@ -4,6 +4,7 @@
 
 import type { RunJudge } from "../../../measure/judges/run-judge.ts";
 import { assessGaps } from "../measure/assess-gaps.ts";
+import { assessNewErrors } from "../measure/assess-new-errors.ts";
 import { assessWorkloads } from "../measure/assess-workloads.ts";
 import { assessPodLives } from "../measure/pod-lives.ts";
 import { assessReleaseChanges } from "../measure/release/assess-changes.ts";
@@ -40,5 +41,6 @@ export const judges: readonly RunJudge[] = [
   },
   { assess: assessReleaseChanges, reviewAfterCredit: voidIfReleaseUntested },
   { assess: assessGaps },
+  { assess: assessNewErrors },
   { assess: assessPodLives },
 ];

@@ -13,6 +13,7 @@ import { concat } from "../../../text/layout.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { compareText } from "../../../util/compare.ts";
+import { findCure } from "./find-cure.ts";
 import { isLog } from "./is-log.ts";
 import type { SetUpProblem } from "./problems.ts";
 import { lastLines } from "./programs.ts";
@@ -56,8 +57,10 @@ export async function diagnose(
     pod === undefined ? NOTHING : readLog(pod, trouble?.container, context, signal),
   ]);
   const [message = ""] = lastLines(context.mask(trouble?.message ?? "").replaceAll("\n", " "), 1);
+  const cure = await findCure(waiting, excerpts.at(-1)?.lines ?? [], context.kube, signal);
   return {
     ...describeTrouble(waiting, message),
+    ...(cure !== null && { advice: cure }),
     details: excerpts.flatMap(layOut),
     output: excerpts.flatMap(({ lines }) => lines),
   };

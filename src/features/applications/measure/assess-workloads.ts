@@ -14,6 +14,7 @@ import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
 import { abbreviateList, distinctTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import type { CauseId } from "../core/records.ts";
+import { adviseOnUnplaced } from "./causes/present-settings.ts";
 import { type JudgedWorkload, recordWorkload } from "./judged-workload.ts";
 import { isSecondHand, outlastsDependency } from "./severity.ts";
 import { listStoreCrashCaveats } from "./store-crash.ts";
@@ -100,6 +101,7 @@ function listUnplacedDrafts(collected: Collected): readonly Draft[] {
     .map(
       ({
         watched: {
+          traits,
           traits: { name },
         },
       }) => ({
@@ -110,7 +112,7 @@ function listUnplacedDrafts(collected: Collected): readonly Draft[] {
         figure: say`rollout stuck`,
         verdict: "inconclusive",
         weight: WEIGHT.result,
-        advice: say`If production has no spare node either, its rollouts hang too: set maxUnavailable: 1 and maxSurge: 0. Otherwise add a worker with --config.`,
+        advice: adviseOnUnplaced(traits),
       }),
     );
 }
@@ -120,6 +122,7 @@ const BLOCKS_STEP: ReadonlySet<CauseId> = new Set([
   "never-ready",
   "crash-loop",
   "killed-by-probe",
+  "out-of-memory",
   "no-way-back",
   "secret-changed",
 ]);

@@ -3,13 +3,16 @@
 
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
 import { isBackingOff } from "../../../../core/kube/containers/crash-loop.ts";
+import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import type { CauseId } from "../../core/records.ts";
-import type { Cause } from "../causes/cause.ts";
+import { blameOldRelease, type Cause } from "../causes/cause.ts";
 import { explainCrashes } from "../causes/crashes.ts";
+import { explainByStillDown, staysBroken } from "../causes/dependencies.ts";
 import { type FailedRequest, isCommon } from "../causes/failed-requests.ts";
 import type { Failure } from "../causes/failure.ts";
 import { hasTimeToDrain } from "../causes/handover.ts";
+import { beganInOutage } from "../causes/other-workloads.ts";
 import { LAG_MS, splitByPod } from "../causes/pod-events.ts";
 import {
   describeFailedRollback,
@@ -89,6 +92,7 @@ function narrowToStep(failure: Failure, step: ReleaseStep): Failure {
     isStuck,
     type: isStuck || findHandoverMs({ history }, fromMs) < toMs ? "restart" : undefined,
     faultAtMs: fromMs,
+    untilMs: toMs,
     isCrashLooping: (failure.isCrashLooping && toMs === Infinity) || (isStuck && hasCrashingPod),
     requests: failure.requests.filter((request) => request.toMs >= fromMs && request.fromMs < toMs),
     // A workload that comes or goes has no pod for part of the run, which is no outage.
@@ -115,8 +119,10 @@ function explainStep(
     findClosedPort(failure, step) ??
     findRemoval(failure, step);
   const own = [onset, lasting].filter((cause) => cause !== null);
-  if (own.length > 0) return [...own, ...crashes];
-  const usual = explainRestart(failure).filter(({ id }) => !isAmbiguous(id, failure, step));
+  if (own.length > 0) return [...explainByStillDown(failure), ...own, ...crashes];
+  const usual = explainRestart(failure)
+    .filter(({ id }) => !isAmbiguous(id, failure, step))
+    .flatMap((cause) => (cause.id === "no-reconnect" ? doubtReconnect(cause, failure) : cause));
   // Many charts make a certificate on each upgrade, so a Secret explains passing errors only last.
   const secret = findChangedSecret(failure, step);
   const hasErrors = isCommon(failure.requests, isOwnError);
@@ -132,10 +138,10 @@ function explainLasting(
   step: ReleaseStep,
   crashes: readonly Cause[],
 ): Cause | null {
-  const staysBroken =
+  const lasts =
     crashes.some(({ id }) => id === "crash-loop" || id === "never-ready") ||
     failure.requests.some((request) => isOwnError(request) && endsStep(request, step));
-  if (!staysBroken) return null;
+  if (!lasts) return null;
   const isOldCode = step.to === "old" && step.status !== "rejected" && failure.type !== undefined;
   return (
     findChangedSecret(failure, step) ??
@@ -149,8 +155,6 @@ function losesClaim({ compared }: ReleaseStep): boolean {
 
 /** Whether the release offers another reason for the same signs. */
 function isAmbiguous(id: CauseId, failure: Failure, step: ReleaseStep): boolean {
-  // The other workload came back in another version, or without its data.
-  if (id === "no-reconnect") return true;
   if (id !== "ready-too-early") return false;
   const handoverMs = findHandoverMs(failure, step.fromMs);
   return (
@@ -159,7 +163,18 @@ function isAmbiguous(id: CauseId, failure: Failure, step: ReleaseStep): boolean 
   );
 }
 
-function blameOldRelease({ id, what }: Cause): Cause {
-  const advice = say`The new release already fixes this, so expect these failures only while the old one comes or goes.`;
-  return { id, what, advice, patch: "" };
+/** Widens the cause of a lasting failure: the other workload may be another version now, or empty. */
+function doubtReconnect(cause: Cause, failure: Failure): readonly Cause[] {
+  if (!staysBroken(failure)) return [cause];
+  const { traits, type, others } = failure;
+  const { blames = [] } = cause;
+  // Otherwise its own new version is as likely.
+  const isTimed =
+    type === undefined ||
+    others.some((other) => blames.includes(other.traits.name) && beganInOutage(failure, other));
+  if (!isTimed) return [];
+  const names = abbreviateList(blames);
+  const what = say`Likely cause: ${traits.name} began to fail when ${names} restarted, and did not recover with it.`;
+  const advice = say`Check that ${names} came back with its data, in a version that ${traits.name} can use, and that ${traits.name} reconnects.`;
+  return [{ id: "changed-dependency", what, advice, patch: "", blames }];
 }
