@@ -15,6 +15,8 @@ export type PodFate = Fate &
     | {
         readonly kind: "replaced";
         readonly hasReadinessProbe: boolean;
+        /** From 0.7 on. */
+        readonly hasPreStop?: true;
         /** The nodes of the new pods. */
         readonly nodes?: readonly string[];
         /** A Service that sends requests to its pods whether or not they are ready. */

@@ -110,7 +110,9 @@ function describeFate(
         why: fate.hasReadinessProbe
           ? say`Their readiness probe passes too early.`
           : say`They have no readiness probe.`,
-        advice: say`Give ${workload} a readiness probe that fails until real requests succeed.`,
+        advice: fate.hasReadinessProbe
+          ? say`Make the readiness probe of ${workload} fail until real requests succeed.`
+          : say`Give ${workload} a readiness probe that fails until real requests succeed.`,
       };
   }
 }

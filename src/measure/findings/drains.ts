@@ -55,15 +55,20 @@ function noteFailedRequests(window: FaultWindow, collected: Collected): readonly
     .map((fate) => ({ ...fate, failed: countFailed(fate.workload, window, collected) }))
     .toSorted((a, b) => b.failed - a.failed);
   if (worst === undefined || worst.failed === 0) return [];
-  const { workload, failed, hasReadinessProbe } = worst;
-  if (lost.some(({ name }) => name === workload))
+  const { workload, failed, hasReadinessProbe, hasPreStop } = worst;
+  const taken = lost.find(({ name }) => name === workload);
+  if (taken !== undefined)
     return [
       toNote(
         say`${counted(failed, "request")} to ${workload} failed, because the drain took all of its ready pods at once.`,
-        say`A drain need not fail any request. Give ${workload} a second replica and a PodDisruptionBudget, if it is stateless or replicates its data.`,
+        taken.pods > 1
+          ? say`A drain need not fail any request. Run the replicas of ${workload} on different nodes.`
+          : say`A drain need not fail any request. Give ${workload} a second ready replica on another node, if it is stateless or replicates its data.`,
       ),
     ];
-  const advice = say`A drain need not fail any request. Give the pods of ${workload} a preStop sleep of a few seconds, and let them finish open requests on SIGTERM.`;
+  const advice = hasPreStop
+    ? say`A drain need not fail any request. Check that the preStop hook of ${workload} waits a few seconds, and that its pods finish open requests on SIGTERM.`
+    : say`A drain need not fail any request. Give the pods of ${workload} a preStop sleep of a few seconds, and let them finish open requests on SIGTERM.`;
   return [
     toNote(
       say`${counted(failed, "request")} to ${workload} failed while its pods stopped and were replaced.`,

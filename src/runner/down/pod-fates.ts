@@ -155,5 +155,10 @@ function findReplacement(
   );
   const unreadyService = unready && { unreadyService: objectName(unready) };
   const nodes = [...new Set(created.flatMap(({ spec }) => spec?.nodeName ?? []))];
-  return [{ kind: "replaced", workload, atMs, hasReadinessProbe, nodes, ...unreadyService }];
+  const hook = created.some(({ spec }) =>
+    spec?.containers?.some(({ lifecycle }) => lifecycle?.preStop !== undefined),
+  ) && { hasPreStop: true as const };
+  return [
+    { kind: "replaced", workload, atMs, hasReadinessProbe, ...hook, nodes, ...unreadyService },
+  ];
 }
