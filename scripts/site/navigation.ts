@@ -55,6 +55,7 @@ export const NAVIGATION: Navigation = {
     "Library API": "docs/reference/api.md",
     Targets: "docs/reference/targets.md",
     "Images, stand-ins and the seal": "docs/reference/deploying.md",
+    "Causes of a workload's failure": "docs/reference/causes.md",
     "Readiness checks": "docs/reference/checks.md",
     Errors: "docs/reference/errors.md",
     "Errors and secrets in reports": "docs/reference/evidence.md",
