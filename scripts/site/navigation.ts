@@ -58,6 +58,7 @@ export const NAVIGATION: Navigation = {
     "Limits for single workloads": "docs/reference/limits.md",
     "Your own requests": "docs/reference/requests.md",
     "Failed releases and CronJobs": "docs/reference/releases.md",
+    "Causes of a workload's failure": "docs/reference/causes.md",
     "Readiness checks": "docs/reference/checks.md",
     "Your application's tables": "docs/reference/tables.md",
     Errors: "docs/reference/errors.md",

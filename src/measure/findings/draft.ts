@@ -15,6 +15,7 @@ export interface Draft
     | "isPartial"
     | "isAccepted"
     | "isAlwaysShown"
+    | "isQuote"
     | "causedBy"
   > {
   readonly figure?: Text;

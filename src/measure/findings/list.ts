@@ -89,6 +89,7 @@ export function listRunFindings(run: JudgedRun): RunFindings {
       ...(draft.isPartial && { isPartial: true }),
       ...(draft.isAccepted && { isAccepted: true }),
       ...(draft.isAlwaysShown && { isAlwaysShown: true }),
+      ...(draft.isQuote && { isQuote: true }),
       ...(draft.causedBy && { causedBy: draft.causedBy }),
       cause,
       next: fitNextStep(draft, collected),

@@ -4,6 +4,7 @@
 
 import type { RunJudge } from "../../../measure/judges/run-judge.ts";
 import { assessGaps } from "../measure/assess-gaps.ts";
+import { assessNewErrors } from "../measure/assess-new-errors.ts";
 import { assessWorkloads } from "../measure/assess-workloads.ts";
 import { refineObjectives } from "../measure/limits/refine-objectives.ts";
 import { addCronJobs } from "../measure/cron-jobs/add-cron-jobs.ts";
@@ -48,5 +49,6 @@ export const judges: readonly RunJudge[] = [
   },
   { assess: assessReleaseChanges, reviewAfterCredit: voidIfReleaseUntested },
   { assess: assessGaps },
+  { assess: assessNewErrors },
   { assess: assessPodLives },
 ];

@@ -16,6 +16,7 @@ import { compareText } from "../../../util/compare.ts";
 import { countFailedPods, isJob, keepsFailing } from "./failures/count-failures.ts";
 import { type ErrorLine, findErrorLine } from "./failures/error-line.ts";
 import { MAX_SAVED_LINES } from "./failures/failed-logs.ts";
+import { findCure } from "./find-cure.ts";
 import { isLog } from "./is-log.ts";
 import type { SetUpProblem } from "./problems.ts";
 import { lastLines } from "./programs.ts";
@@ -64,8 +65,10 @@ export async function diagnose(
     saved ?? (pod === undefined ? NOTHING : readLog(pod, trouble?.container, context, signal)),
   ]);
   const [message = ""] = lastLines(context.mask(trouble?.message ?? "").replaceAll("\n", " "), 1);
+  const cure = await findCure(waiting, excerpts.at(-1)?.lines ?? [], context.kube, signal);
   return {
     ...describeTrouble(waiting, message),
+    ...(cure !== null && { advice: cure }),
     details: excerpts.flatMap(layOut),
     output: excerpts.flatMap(({ lines }) => lines),
     ...(saved && { error: saved.error, failedPod: saved.failedPod }),

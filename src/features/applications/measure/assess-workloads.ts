@@ -15,6 +15,7 @@ import { asClause, storedEnglish } from "../../../text/layout.ts";
 import { abbreviateList, distinctTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import type { CauseId } from "../core/records.ts";
+import { adviseOnUnplaced } from "./causes/present-settings.ts";
 import { type JudgedWorkload, recordWorkload } from "./judged-workload.ts";
 import { isSecondHand, outlastsDependency } from "./severity.ts";
 import { listStoreCrashCaveats } from "./store-crash.ts";
@@ -102,6 +103,7 @@ function listUnplacedDrafts(collected: Collected): readonly Draft[] {
     .map(
       ({
         watched: {
+          traits,
           traits: { name },
         },
       }) => ({
@@ -112,7 +114,7 @@ function listUnplacedDrafts(collected: Collected): readonly Draft[] {
         figure: say`rollout stuck`,
         verdict: "inconclusive",
         weight: WEIGHT.result,
-        advice: say`If production has no spare node either, its rollouts hang too: set maxUnavailable: 1 and maxSurge: 0. Otherwise add a worker with --config.`,
+        advice: adviseOnUnplaced(traits),
       }),
     );
 }
@@ -122,6 +124,7 @@ const BLOCKS_STEP: ReadonlySet<CauseId> = new Set([
   "never-ready",
   "crash-loop",
   "killed-by-probe",
+  "out-of-memory",
   "no-way-back",
   "secret-changed",
 ]);
