@@ -51,6 +51,8 @@ export interface PlaybookTexts {
   readonly notes: readonly string[];
   /** Keys of --set that pick variants or add playbooks, which no file declares as parameters. */
   readonly variantKeys: readonly string[];
+  /** Keys that a suite may set for playbooks which only some commands add, such as the upgrade. */
+  readonly laterKeys?: readonly string[];
 }
 
 /** The chain of suites through which a name was reached. */

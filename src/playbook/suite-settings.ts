@@ -29,8 +29,10 @@ export function withWorkloads(playbook: Playbook, suites: readonly Suite[] = [])
 export function findUnusedSettings(
   suite: Suite,
   playbooks: readonly Playbook[],
+  laterKeys: readonly string[],
 ): readonly Problem[] {
-  const known = new Set(playbooks.flatMap(({ parameters }) => Object.keys(parameters)));
+  const declared = playbooks.flatMap(({ parameters }) => Object.keys(parameters));
+  const known = new Set([...declared, ...(playbooks.some(judgesWorkloads) ? laterKeys : [])]);
   const problems = Object.keys(suite.set)
     .filter((name) => !known.has(name))
     .map((name) =>

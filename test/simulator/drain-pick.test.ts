@@ -119,7 +119,7 @@ test.each([
 
 test.each([
   ["web", /requests to demo\/web failed while its pods stopped/, /preStop/],
-  ["cart", /requests to demo\/cart failed, because the drain took all/, /second replica/],
+  ["cart", /requests to demo\/cart failed, because the drain took all/, /second ready replica/],
 ])("a drain that passes still names the requests that %s failed", async (name, what, advice) => {
   const run = await drill("workloads/node-drain", {
     set: { node: "w-1" },

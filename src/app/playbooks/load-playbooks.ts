@@ -1,8 +1,10 @@
 // Reads, parses and validates the playbooks that a command names.
+
 import { createError, errorText } from "../../core/errors.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Playbook, Problem, Registry } from "../../core/playbook.ts";
 import { displayName, storedKey } from "../../core/playbook-names.ts";
+import type { NeededSuite } from "../../core/records/invocation.ts";
 import type { Target } from "../../core/target/target.ts";
 import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
@@ -52,8 +54,8 @@ export async function readNamedPlaybooks(
 export interface LoadedPlaybook extends Playbook {
   /** The file whose `spec.target` it runs on, if that is not its own. */
   readonly targetFrom?: string;
-  /** The file of the suite whose `spec.target` it runs on. */
-  readonly suite?: string;
+  /** The outermost suite that gave it a target or settings. */
+  readonly neededSuite?: NeededSuite;
   /** Re-parses the playbook with additional parameter values; null if they make it invalid. */
   readonly withValues?: (values: Readonly<Record<string, string>>) => Promise<Playbook | null>;
 }
@@ -70,7 +72,12 @@ type Checked = { readonly file: string } & (
  */
 export async function parseAll(
   io: Io,
-  { files, variantKeys = [] }: Pick<PlaybookTexts, "files"> & Partial<PlaybookTexts>,
+  {
+    files,
+    variantKeys = [],
+    suites = [],
+    laterKeys = [],
+  }: Pick<PlaybookTexts, "files"> & Partial<PlaybookTexts>,
   registry: Registry,
   set: Values,
 ): Promise<readonly Checked[]> {
@@ -96,9 +103,11 @@ export async function parseAll(
     if (problems.length > 0) checked.push({ file: suite.file, problems });
   }
   for (const { file, text, sha256, preset, suite, settings } of files) {
+    const needed = suites.find((each) => each === suite || settings?.includes(each));
     const added = {
       sha256,
-      ...(suite && { suite: suite.file, target: suiteTargets.get(suite) ?? null }),
+      ...(needed && { neededSuite: { file: needed.file, set } }),
+      ...(suite && { target: suiteTargets.get(suite) ?? null }),
     };
     const ownSet = /^\s+appService:/m.test(text) ? moveAppService(offered) : offered;
     const parse = (values = {}): ReturnType<typeof withFiles> =>
@@ -137,7 +146,7 @@ export async function parseAll(
   if (playbooks.length === 0 || playbooks.length < files.length) return checked;
   for (const suite of new Set(files.flatMap(({ settings = [] }) => settings))) {
     const own = playbooks.filter((_, index) => files[index]?.settings?.includes(suite));
-    const problems = fromSuites.findUnusedSettings(suite, own);
+    const problems = fromSuites.findUnusedSettings(suite, own, laterKeys);
     if (problems.length > 0) checked.push({ file: suite.file, problems });
   }
   const known = new Set(playbooks.flatMap(({ parameters }) => Object.keys(parameters)));

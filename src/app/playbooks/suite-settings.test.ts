@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { captureIo } from "../../../test/support/run-cli.ts";
+import { plainInvocation } from "../../core/records/invocation.ts";
 import { loadRegistry } from "../registry.ts";
 import { parseAll, readNamedPlaybooks } from "./load-playbooks.ts";
 
@@ -63,6 +64,7 @@ test.each([
   ["workloads: { all: { downFor: 1m } }", "name one workload"],
   ["workloads: { db: { downFor: 1m, failedRequests: 3 } }", "not both"],
   ["workloads: { web: { dependsOn: [db] } }", "must be another entry"],
+  ["workloads: { web: { dependsOn: [web] } }", "would depend on itself"],
   ["workloads: { db: { accept: [{ reason: x }] } }", "exactly one of"],
   ["workloads: { db: { accept: [{ downFor: 1m, reason: WHY }] } }", "your own reason"],
   [
@@ -79,4 +81,29 @@ test.each([
 test("settings for workloads need a playbook that judges them", async () => {
   const { problems } = await load("workloads: { db: { rpo: 0s } }, playbooks: [etcd/leader-crash]");
   expect(problems).toMatchObject([{ message: "none of the playbooks judges workloads" }]);
+});
+
+test("a suite keeps the upgrade's settings without an old release, and may ask for the stores' crash", async () => {
+  const { playbooks, problems } = await load(
+    "set: { runCronJobs: true, rollback: true, killStores: true }, playbooks: [application/pod-crash]",
+  );
+  expect(problems).toEqual([]);
+  expect(playbooks.map(({ name }) => name)).toEqual(["pod-crash", "store-crash"]);
+});
+
+test("a repeat names the suite, and doesn't give one playbook's values to all", async () => {
+  const { playbooks } = await load(
+    "workloads: { db: { rpo: 0s } }, playbooks: [{ playbook: application/pod-crash, set: { rto: 1m } }]",
+    { paths: "web=/cart" },
+    UPGRADE,
+  );
+  const repeat = { command: "run", flags: [], suite: "suite.yaml", set: { paths: "web=/cart" } };
+  expect(playbooks.map(plainInvocation)).toEqual([repeat, repeat]);
+});
+
+test("workloads can't excuse each other", async () => {
+  const { problems } = await load(
+    "workloads: { a: { dependsOn: [b] }, b: { dependsOn: [c] }, c: { dependsOn: [a] } }, playbooks: [application/pod-crash]",
+  );
+  expect(problems.filter(({ message }) => message.includes("depend on itself"))).toHaveLength(3);
 });

@@ -53,3 +53,13 @@ export function listTeamSources(
     .flatMap(({ login, requests = [] }) => [...(login ? [login] : []), ...requests])
     .flatMap(listRequestSources);
 }
+
+/** The most writes that the workloads' requests send in a span of time. */
+export function countMaxWrites(
+  workloads: Readonly<Record<string, TeamRequests>> | undefined,
+  durationMs: number,
+): number {
+  return Object.values(workloads ?? {})
+    .flatMap(({ requests = [] }) => requests.filter(({ isWrite }) => isWrite))
+    .reduce((sum, { everyMs }) => sum + Math.ceil(durationMs / everyMs), 0);
+}

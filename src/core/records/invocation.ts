@@ -15,28 +15,40 @@ export interface Invocation {
   readonly set: Readonly<Record<string, string>>;
   /** The file of another playbook, whose `spec.target` this run needs. */
   readonly targetFrom?: string;
-  /** The file of the suite that holds this run's target. */
+  /** The file of the suite that holds this run's target or settings. */
   readonly suite?: string;
 }
 
-/** `firedrill run` with the playbook's values, and no other flag. */
+/** A suite without which a run would differ, and the command's own `--set`. */
+export interface NeededSuite {
+  readonly file: string;
+  readonly set: Invocation["set"];
+}
+
+/** `firedrill run` with the playbook's values, and no other flag. A suite brings its own values. */
 export function plainInvocation({
   file,
   parameters,
   targetFrom,
-  suite,
-}: Pick<Playbook, "file" | "parameters"> & Pick<Invocation, "targetFrom" | "suite">): Invocation {
-  const changed = Object.entries(parameters).filter(([, each]) => each.value !== each.default);
+  neededSuite,
+}: Pick<Playbook, "file" | "parameters"> &
+  Pick<Invocation, "targetFrom"> & { readonly neededSuite?: NeededSuite }): Invocation {
+  const changed = Object.entries(parameters)
+    .filter(([, each]) => each.value !== each.default)
+    .map(([name, { value }]) => [name, value] as const);
+  const given = neededSuite === undefined ? changed : Object.entries(neededSuite.set);
   // A shipped playbook's "secret" is only the name of a Secret.
   const mayBeSecret = (name: string, value: unknown): boolean =>
-    typeof value !== "boolean" && isSecretName(name) && shippedName(file) === null;
+    typeof value !== "boolean" &&
+    isSecretName(name) &&
+    (shippedName(file) === null || neededSuite !== undefined);
   return {
     command: "run",
     flags: [],
     ...(targetFrom !== undefined && { targetFrom }),
-    ...(suite !== undefined && { suite }),
+    ...(neededSuite !== undefined && { suite: neededSuite.file }),
     set: Object.fromEntries(
-      changed.map(([name, { value }]) => [name, mayBeSecret(name, value) ? HIDDEN : String(value)]),
+      given.map(([name, value]) => [name, mayBeSecret(name, value) ? HIDDEN : String(value)]),
     ),
   };
 }

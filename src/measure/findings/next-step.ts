@@ -195,17 +195,14 @@ function listCommands(
     ...flags,
     ...Object.entries(set).map(([name, value]) => ["set", `${name}=${value}`] as const),
   ];
-  if (suite !== undefined && (disposable || throwAway)) return [line("run", all, suite)];
-  if (targetFrom !== undefined) return [line("run", all, playbook, targetFrom)];
-  if (disposable || throwAway) return [line("run", all, playbook)];
+  if (suite === undefined && targetFrom !== undefined)
+    return [line("run", all, playbook, targetFrom)];
+  const file = suite ?? playbook;
+  if (disposable || throwAway) return [line("run", all, file)];
   const needsApproval = guards.some(({ guard }) => guard === "approval");
   return [
-    line(
-      "plan",
-      [...all.filter(([name]) => !RUN_ONLY_FLAGS.has(name)), ["out", PLAN_FILE]],
-      playbook,
-    ),
+    line("plan", [...all.filter(([name]) => !RUN_ONLY_FLAGS.has(name)), ["out", PLAN_FILE]], file),
     ...(needsApproval ? [line("approve", [], PLAN_FILE)] : []),
-    line("run", [...all, ["plan", PLAN_FILE]], playbook),
+    line("run", [...all, ["plan", PLAN_FILE]], file),
   ];
 }

@@ -76,13 +76,25 @@ const workload = z
 export const workloadsField = z.record(workloadName, workload).superRefine((all, context) => {
   for (const [name, { dependsOn = [] }] of Object.entries(all))
     for (const [index, needed] of dependsOn.entries())
-      if (needed === name || !Object.hasOwn(all, needed))
+      if (!Object.hasOwn(all, needed) || listNeeded(all, needed).has(name))
         context.addIssue({
           code: "custom",
           path: [name, "dependsOn", index],
-          message: `"${needed}" must be another entry of workloads, which says how long it may be down`,
+          message: Object.hasOwn(all, needed)
+            ? `"${name}" would depend on itself, and so excuse its own downtime; remove one dependsOn`
+            : `"${needed}" must be another entry of workloads, which says how long it may be down`,
         });
 });
+
+/** An entry, and all that it depends on directly or through others. */
+function listNeeded(
+  all: Readonly<Record<string, z.output<typeof workload>>>,
+  first: string,
+): ReadonlySet<string> {
+  const found = new Set([first]);
+  for (const name of found) for (const needed of all[name]?.dependsOn ?? []) found.add(needed);
+  return found;
+}
 
 export function toWorkloadSettings(written: z.output<typeof workload>): WorkloadSettings {
   const { downFor, failedRequests, rpo, dependsOn, accept, ...requests } = written;

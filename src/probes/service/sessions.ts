@@ -10,6 +10,8 @@ import { openSender, type Sender, type SenderOptions } from "../request/send.ts"
 const PAUSE_MS = { min: 500, max: 4000 };
 /** After this long without a login, the pause is short again. */
 const CALM_MS = 30_000;
+/** The pauses after a password that was rejected once and twice. More tries could lock the account. */
+const REJECTED_PAUSES_MS = [4000, 15_000];
 const MAX_SECRETS = 1000;
 
 interface Session {
@@ -17,6 +19,8 @@ interface Session {
   /** Infinity while a login is under way. */
   nextLoginMs: number;
   pauseMs: number;
+  /** The logins in a row that got 401 or 403. */
+  rejections: number;
 }
 
 export interface Sessions {
@@ -47,6 +51,15 @@ export function isTurnedAway({ code }: Answer): boolean {
   );
 }
 
+/** Counts a login that was rejected, and returns the pause before the next one. */
+export function notePause(
+  session: Pick<Session, "pauseMs" | "rejections">,
+  { detail }: Pick<Answer, "detail">,
+): number {
+  if (detail !== "401" && detail !== "403") return session.pauseMs;
+  return REJECTED_PAUSES_MS[session.rejections++] ?? Number.POSITIVE_INFINITY;
+}
+
 export function openSessions(connect: (deadlineMs: number) => SenderOptions): Sessions {
   const sessions = new Map<string, Session>();
   let secrets: readonly string[] = [];
@@ -64,13 +77,19 @@ export function openSessions(connect: (deadlineMs: number) => SenderOptions): Se
     session.pauseMs =
       overdueMs > CALM_MS ? PAUSE_MS.min : Math.min(2 * session.pauseMs, PAUSE_MS.max);
     session.nextLoginMs = Number.POSITIVE_INFINITY;
-    await fill(session, login);
-    session.nextLoginMs = monoMs() + session.pauseMs;
+    const { answer, hasSession } = await fill(session, login);
+    if (hasSession) session.rejections = 0;
+    session.nextLoginMs = monoMs() + notePause(session, answer);
   };
   return {
     listSecrets: () => secrets,
     logIn: (login) => {
-      const session = { headers: {}, nextLoginMs: Number.NEGATIVE_INFINITY, pauseMs: 0 };
+      const session = {
+        headers: {},
+        nextLoginMs: Number.NEGATIVE_INFINITY,
+        pauseMs: 0,
+        rejections: 0,
+      };
       sessions.set(login.id, session);
       return fill(session, login);
     },

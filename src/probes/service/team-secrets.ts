@@ -34,9 +34,14 @@ export async function readSentSecrets(
       .map(({ url, basicAuth }) => buildRequest({ url, basicAuth }, sources, signal)),
   );
   return [
-    ...values.flatMap((value) => [value, new URLSearchParams([["", value]]).toString().slice(1)]),
+    ...values.flatMap(listEncodings),
     ...basic.map(({ headers }) => headers["authorization"]?.replace("Basic ", "") ?? ""),
   ];
+}
+
+/** A value as it is, and as a form sends it. */
+export function listEncodings(value: string): readonly string[] {
+  return [value, new URLSearchParams([["", value]]).toString().slice(1)];
 }
 
 /** Asks the pods of these placed probes for the cookies and tokens that their logins got. */

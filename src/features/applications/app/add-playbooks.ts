@@ -19,9 +19,10 @@ const ROLLBACK = "rollback";
 
 /** Adds the playbooks that flags and --set ask for, and drops those that nothing asked for. */
 export async function addPlaybooks(
-  named: PlaybookTexts,
+  given: PlaybookTexts,
   request: AddRequest,
 ): Promise<PlaybookTexts> {
+  const named = await allowLaterKeys(given, request);
   if (request.run === undefined) return await addStoreCrash(named, request);
   const unasked = await listUnasked(named, request);
   const asked = { ...named, files: named.files.filter((each) => !unasked.includes(each)) };
@@ -30,6 +31,14 @@ export async function addPlaybooks(
     if (!read.files.some((each) => each.sha256 === sha256))
       emit(request.io, { type: "note", text: `skipped, runs only on request: ${file}` });
   return read;
+}
+
+/** Lets a suite hold the upgrade's settings, also for the commands that have no old release. */
+async function allowLaterKeys(read: PlaybookTexts, request: AddRequest): Promise<PlaybookTexts> {
+  if (read.suites.every(({ set }) => Object.keys(set).length === 0)) return read;
+  const upgrade = await request.readShipped("application/upgrade");
+  const [playbook] = await parseValid(upgrade, { ...request, set: {} });
+  return { ...read, laterKeys: [...Object.keys(playbook?.parameters ?? {}), KILL_STORES] };
 }
 
 /** Lists the playbooks that run only on request, but came in with the whole shipped folder. */
@@ -77,7 +86,7 @@ async function addUpgrade(named: PlaybookTexts, request: AddRequest): Promise<Pl
 
 /** Adds application/store-crash if `killStores` is set. */
 async function addStoreCrash(named: PlaybookTexts, request: AddRequest): Promise<PlaybookTexts> {
-  const wanted = request.set[KILL_STORES];
+  const wanted = [request, ...named.suites].find(({ set }) => KILL_STORES in set)?.set[KILL_STORES];
   if (
     wanted === undefined ||
     !named.files.some(({ text }) => text.includes("application.workloads"))

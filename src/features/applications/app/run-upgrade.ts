@@ -6,6 +6,7 @@ import { readReleaseChanged } from "../../../core/application/release.ts";
 import { withReleases } from "../../../targets/with-releases.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { isReleaseChange, RELEASE_DRILL } from "../core/release-acts.ts";
+import { maskReleaseLogs } from "../runner/mask-team-secrets.ts";
 import { splitByNode } from "./by-node.ts";
 import { deployAndOpen } from "./deploy.ts";
 import { changesRelease, isRollback, isUpgrade } from "./release-playbooks.ts";
@@ -28,7 +29,10 @@ export async function runUpgrade(group: Group, session: TargetSession): Promise<
   // 2. Render both releases, create or reuse the cluster, and install the old release
   //    (targets/kind/deploy.ts). The new release waits in `releases`.
   const { target: cluster, releases } = await deployAndOpen(group, session);
-  const target = withReleases(cluster, releases);
+  const target = withReleases(
+    cluster,
+    releases && maskReleaseLogs(releases, playbooks, session.io.env),
+  );
 
   // 3. Check the set-up. The team's own checks must pass on the old release.
   await requireKnownStores(playbooks, target, session.io.interrupted);

@@ -211,9 +211,9 @@ export interface WorkloadResult<Words = string> {
   readonly untested?: readonly Words[];
   /** For a table: "0 requests", "3.1 s". */
   readonly measured: Words;
-  /** Absent if no objective judged it, and up to 0.5. */
+  /** Absent if no limit applied to it, and up to 0.5. */
   readonly limit?: string;
-  /** From 0 to 1, and 0.5 at the limit. It only orders workloads. Set together with `limit`. */
+  /** From 0 to 1, and 0.5 at the limit. It only orders workloads. Set if an objective judged it. */
   readonly strain?: number;
   /** How long its requests failed, in all. Only if the verdict is "missed", and from 0.7 on. */
   readonly failedForMs?: number;

@@ -25,6 +25,8 @@ export interface TableChange {
 export interface DatabaseLoss {
   /** `moved`: other tables gained about as many. `unknown`: some tables could not be counted. */
   readonly kind: "lost" | "moved" | "unknown";
+  /** It is `unknown`, because the team's own requests may have written the rows that are left. */
+  readonly mayBeOurs?: true;
   readonly database: string;
   /** Those that lost their rows, the largest first. */
   readonly tables: readonly string[];

@@ -363,17 +363,13 @@ function appendGap(figure: Text, measurements: Measurements): Text {
  * limits.
  */
 export function checkWorkloads(workloads: readonly JudgedWorkload[]): readonly CheckResult[] {
-  return workloads.flatMap(
-    ({ name, verdict, because, causes, requests, limit, isAdvisory, accepted }) => {
-      if (verdict === "met" || isAdvisory === true || accepted !== undefined) return [];
-      if (verdict === "inconclusive") return results(verdict, [because]);
-      const explained = (causes.length > 0 ? causes : [describeNoCause(name)]).map(joinExplanation);
-      return results(verdict, [
-        ...(limit === undefined || requests.length === 0 ? [because] : []),
-        ...explained,
-      ]);
-    },
-  );
+  return workloads.flatMap(({ name, verdict, because, causes, strain, isAdvisory, accepted }) => {
+    if (verdict === "met" || isAdvisory === true || accepted !== undefined) return [];
+    if (verdict === "inconclusive") return results(verdict, [because]);
+    const explained = (causes.length > 0 ? causes : [describeNoCause(name)]).map(joinExplanation);
+    // Only an objective gives a strain, and it reports its own miss.
+    return results(verdict, [...(strain === undefined ? [because] : []), ...explained]);
+  });
 }
 
 /** Explains a failure for which no cause was found. */

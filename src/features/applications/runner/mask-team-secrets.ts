@@ -1,9 +1,16 @@
 // Keeps the passwords, cookies and tokens of a team's own requests out of the pod logs that a run
 // quotes. An application may log what it was sent, and the cluster's Secrets don't list these values.
 
+import { listTeamSources } from "../../../core/application/team-requests.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
+import type { Playbook } from "../../../core/playbook.ts";
 import type { ProbeSpec } from "../../../core/probe.ts";
-import { readSentSecrets, readSessionSecrets } from "../../../probes/service/team-secrets.ts";
+import type { DeployedReleases } from "../../../core/target/releases.ts";
+import {
+  listEncodings,
+  readSentSecrets,
+  readSessionSecrets,
+} from "../../../probes/service/team-secrets.ts";
 import type { ObserveRun } from "../../../runner/run/observer.ts";
 import { resolveSurroundings } from "../../../runner/surroundings.ts";
 import { say } from "../../../text/say.ts";
@@ -59,6 +66,24 @@ export function maskTeamSecrets(observe: ObserveRun): ObserveRun {
   };
 }
 
+/** Masks the team's variables in the logs that a failed upgrade or rollback quotes. */
+export function maskReleaseLogs(
+  releases: DeployedReleases,
+  playbooks: readonly Playbook[],
+  env: Readonly<Record<string, string | undefined>>,
+): DeployedReleases {
+  const secrets = playbooks
+    .flatMap(({ workloads }) => listTeamSources(workloads))
+    .flatMap((source) => ("env" in source ? (env[source.env]?.trim() ?? []) : []))
+    .flatMap(listEncodings);
+  if (secrets.length === 0) return releases;
+  return {
+    ...releases,
+    change: (op, access, signal) =>
+      releases.change(op, { ...access, kube: maskLogs(access.kube, async () => secrets) }, signal),
+  };
+}
+
 /** Returns a client that masks these secrets in pod logs. It has no log if they can't be read. */
 export function maskLogs(
   kube: KubeClient,
@@ -74,9 +99,11 @@ export function maskLogs(
       if (secrets === null) return NO_LOG;
       const { body } = reply;
       // The limit may have cut a secret in two, which no mask would match.
-      const isCut = Buffer.byteLength(body) >= Number(/limitBytes=(\d+)/.exec(path)?.[1]);
-      const whole = isCut ? body.slice(0, body.lastIndexOf("\n") + 1) : body;
-      return { ...reply, body: createMask(secrets)(whole) };
+      const limit = Number(/limitBytes=(\d+)/.exec(path)?.[1]);
+      const isCut = Buffer.byteLength(body) >= limit;
+      const masked = createMask(secrets)(isCut ? body.slice(0, body.lastIndexOf("\n") + 1) : body);
+      // Readers tell a cut log by its length, and drop its unfinished line.
+      return { ...reply, body: isCut ? masked.padEnd(limit) : masked };
     },
   };
 }

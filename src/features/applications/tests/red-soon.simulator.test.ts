@@ -60,12 +60,12 @@ async function failAndDeleteHook(kube: FakeKube): Promise<void> {
   kube.drop("jobs", namespace, "migrate");
 }
 
-async function refusePods(kube: FakeKube): Promise<void> {
+async function refusePods(kube: FakeKube, message = "violates PodSecurity"): Promise<void> {
   const job = { metadata: { name: "seed", namespace }, spec: { backoffLimit: 6 } };
   const { uid } = kube.put("jobs", job).metadata;
   const event = {
     reason: "FailedCreate",
-    message: "violates PodSecurity",
+    message,
     involvedObject: { uid },
   };
   kube.put("events", { metadata: { name: "seed.1", namespace }, ...event });
@@ -175,4 +175,13 @@ test("so does an upgrade, in its progress and on its first screen", async () => 
   expect(
     findings.filter(({ isAlwaysShown }) => isAlwaysShown).map(({ what }) => messageText(what)),
   ).toEqual([expect.stringMatching(/waited 40 s for demo\/web.*upgradeWithin/)]);
+});
+
+test("a webhook that did not answer doesn't end the wait, because the controller tries again", async () => {
+  const { tookMs } = await upgrade(async (kube) => {
+    await refusePods(kube, 'failed calling webhook "inject.test": connection refused');
+    for (const resource of ["deployments", "pods"] as const)
+      for (const { metadata } of kube.all(resource)) kube.drop(resource, namespace, metadata.name);
+  });
+  expect(tookMs).toBeGreaterThanOrEqual(300_000);
 });

@@ -1,5 +1,8 @@
 // The application's own tables around an upgrade or rollback. The store is demo/queue.
+
 import { expect, test } from "vitest";
+import type { Cluster } from "../../../../test/simulator/model/cluster.ts";
+import { recreateOnRollout } from "../../../../test/simulator/model/objects.ts";
 import { runWithStore, type StoreScenario } from "../../../../test/simulator/stores.ts";
 import type { FakeKube } from "../../../../test/support/fake-kube.ts";
 import { inPostgres, type Tables } from "../../../../test/support/store-tables.ts";
@@ -17,14 +20,18 @@ const SHOP = { users: 5, orders: 40, jobs: 3, schema_migrations: 7 };
 const EMPTIED = { ...SHOP, users: 0, orders: 0, jobs: 0 };
 const NO_EMAIL = { ...SHOP, users: { rows: 5, columns: ["id"], columnIds: [1] } };
 
-interface Setting extends Pick<StoreScenario, "set" | "readings"> {
+interface Setting extends Pick<StoreScenario, "set" | "readings" | "workloads"> {
   /** The migration runs in a rollback, or only once the old pods are gone. */
   readonly when?: "rollback" | "late";
   readonly leavesJob?: true;
+  readonly restartsStore?: true;
 }
 
 /** Runs a release whose Job leaves these tables. Null makes the store unreachable. */
-async function migrate(result: Tables | null, { when, leavesJob, ...scenario }: Setting = {}) {
+async function migrate(
+  result: Tables | null,
+  { when, leavesJob, restartsStore, ...scenario }: Setting = {},
+) {
   let tables: Tables | null = SHOP;
   let isMigrating = false;
   let hasOldPods = () => true;
@@ -35,6 +42,7 @@ async function migrate(result: Tables | null, { when, leavesJob, ...scenario }: 
     const old = new Set(listWeb().map(({ metadata }) => metadata.uid));
     hasOldPods = () => listWeb().some(({ metadata }) => old.has(metadata.uid));
     const metadata = { namespace: "demo", name: "migrate" };
+    if (restartsStore) recreateOnRollout({ kube } as Cluster);
     kube.put("jobs", { metadata });
     isMigrating = true;
     await sleep(1000, signal);
@@ -59,7 +67,7 @@ async function migrate(result: Tables | null, { when, leavesJob, ...scenario }: 
     }));
     return { databases };
   };
-  const replaces = ["web"];
+  const replaces = restartsStore ? ["web", "queue"] : ["web"];
   const releases =
     when === "rollback"
       ? { old: { hook, replaces }, new: { replaces } }
@@ -146,4 +154,15 @@ test("a loss beside an unreadable table is inconclusive", async () => {
 test("no count is sent while a Job goes on", async () => {
   const { requests } = await migrate(SHOP, { leavesJob: true });
   expect(requests.filter((each) => each.startsWith("count"))).toEqual(["count"]);
+});
+
+test("a known failure of a store's requests doesn't cover its rows", async () => {
+  const accept = [{ downForMs: 600_000, reason: "x" }];
+  const setting = {
+    workloads: { queue: { limits: { accept } }, web: { limits: { accept } } },
+    restartsStore: true,
+  } as const;
+  const [kept, lost] = [await migrate(SHOP, setting), await migrate(EMPTIED, setting)];
+  expect([kept.outcome, kept.row?.accepted]).toEqual(["passed", "x"]);
+  expect([lost.outcome, lost.row?.accepted]).toEqual(["failed", undefined]);
 });

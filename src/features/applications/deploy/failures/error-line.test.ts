@@ -23,6 +23,11 @@ test.each([
   [["waiting for the broker", "panic: gave up"], "dependency"],
   [["could not connect: connection refused", "ERROR:  syntax error at end of input"], "statement"],
   [['ERROR: relation "a" already exists', "FATAL: the server is shutting down"], "dependency"],
+  [["socket.gaierror: [Errno -2] Name or service not known"], "dependency"],
+  [["error: Temporary failure in name resolution"], "dependency"],
+  [["ERROR 2005 (HY000): Unknown MySQL server host 'db' (-2)"], "dependency"],
+  [["error: dial tcp 10.0.0.1:5432: no route to host"], "dependency"],
+  [['WARN index "a" already exists', "timed out waiting for redis:6379"], "dependency"],
   [["Error: boom"], "unknown"],
   [['NOTICE: relation "a" already exists, skipping', "timeout: 30s"], undefined],
 ])("the error in %j is of type %s", (lines, type) => {

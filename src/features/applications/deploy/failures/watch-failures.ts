@@ -11,6 +11,9 @@ import { saveFailedLogs } from "./failed-logs.ts";
 /** Only a Deployment or ReplicaSet has a condition for this. Other controllers send an event. */
 const REFUSALS = { fieldSelector: "reason=FailedCreate" };
 
+/** The webhook may be starting, and a controller may wait minutes before it tries again. */
+const UNANSWERED_WEBHOOK = /failed calling webhook/;
+
 export interface FailureWatch {
   readonly inspect: (
     waiting: readonly Waiting[],
@@ -31,7 +34,9 @@ export async function watchFailures(kube: KubeClient, start: AbortSignal): Promi
   return {
     inspect: async (waiting, pods, signal) => {
       const events = earlier && waiting.some(lacksPod) ? await listRefusals(signal) : [];
-      const refusals = (events ?? []).filter((event) => !earlier?.includes(identify(event)));
+      const refusals = (events ?? [])
+        .filter((event) => !earlier?.includes(identify(event)))
+        .filter(({ message = "" }) => !UNANSWERED_WEBHOOK.test(message));
       const inspected = await Promise.all(
         waiting.map((each) => addLog(addTrouble(each, refusals), pods, signal)),
       );

@@ -20,7 +20,11 @@ export interface DownDependencies {
 }
 
 /** Whether the workload's log or settings name the other one. */
-export function isNamed({ traits: other }: Course, { diagnoses, traits }: Failure): boolean {
+export function isNamed(
+  { traits: other }: Course,
+  { diagnoses, traits, limits }: Failure,
+): boolean {
+  if (limits?.dependsOn?.includes(other.name) === true) return true;
   // A store's log names its clients, as users and databases.
   const isClient = traits.isStore === true && other.isStore !== true;
   return diagnoses.some(

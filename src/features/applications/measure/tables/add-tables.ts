@@ -141,7 +141,8 @@ function listUnchecked({ workload, unchecked, losses }: TablesCompared): readonl
 }
 
 function addToRow(row: WorkloadResult<Text>, loss: JudgedLoss): WorkloadResult<Text> {
-  const { isAdvisory, isPartial: _isPartial, ...rest } = row;
+  // A known failure covers its requests, and never its data.
+  const { isAdvisory, isPartial: _isPartial, accepted: _accepted, ...rest } = row;
   return {
     ...rest,
     verdict: isAdvisory === true ? loss.verdict : worstVerdict([row, loss]),

@@ -27,6 +27,13 @@ export function judgeLosses(
       if (loss.kind === "moved") return [];
       const { workload, unchecked } = compared;
       const common = { workload, what: describeLoss(loss, compared) };
+      if (loss.mayBeOurs === true)
+        return {
+          ...common,
+          verdict: "inconclusive",
+          figure: say`rows of ${loss.database} may be lost`,
+          advice: say`Give the old release more rows than the suite's requests write during the change.`,
+        };
       if (loss.kind === "unknown")
         return {
           ...common,

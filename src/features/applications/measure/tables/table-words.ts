@@ -65,7 +65,8 @@ export function describeLoss(loss: DatabaseLoss, compared: TablesCompared): Text
     unknown: say`Database ${database} in ${workload} lost every row that Firedrill could count during ${change}.`,
     moved: say`No table of database ${database} in ${workload} kept its rows during ${change}, but they may have been copied.`,
   }[kind];
-  return joinSentences(lead, counts);
+  const doubt = say`No table of database ${database} in ${workload} kept its rows during ${change}, and the suite's own requests may have written those that it has now.`;
+  return joinSentences(loss.mayBeOurs === true ? doubt : lead, counts);
 }
 
 export function describeObstacle(

@@ -1,13 +1,16 @@
 // Keeps Firedrill's Job and a CronJob's scheduled Jobs apart, if its `concurrencyPolicy` asks for
 // that. It never suspends the CronJob, because a killed runner would leave it suspended.
 
+import { retryingCall } from "../../../../clients/kube/retry.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { findJobEnd, type Job } from "../../../../core/kube/job-status.ts";
 import type { Pod } from "../../../../core/kube/objects.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
+import { say } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import { monoMs } from "../../../../util/clock.ts";
 import { poll } from "../../../../util/poll.ts";
+import { keepsFailing } from "../../deploy/failures/count-failures.ts";
 import { isOwnedBy, listWaiting } from "../../deploy/readiness.ts";
 import type { CronJob } from "../../deploy/release/changed-cron-jobs.ts";
 import { trackHopeless } from "../../deploy/release/hopeless.ts";
@@ -48,7 +51,8 @@ export async function awaitTurn(
     const objects = asReleaseJobs(running, pods);
     const waitedMs = monoMs() - startedMs;
     const end = { spec: { activeDeadlineSeconds: 1 } };
-    for (const { object } of findHopeless(listWaiting(objects), objects, waitedMs))
+    const hopeless = findHopeless(listWaiting(objects), objects, waitedMs);
+    for (const { object } of hopeless.filter((each) => keepsFailing(each)))
       await bestEffort(kube.patch("jobs", object.metadata.name, end, { namespace }, signal));
     return waitedMs > limitMs ? false : undefined;
   };
@@ -66,16 +70,12 @@ export async function holdTurn(
   signal: AbortSignal,
 ): Promise<void> {
   const own = { apiVersion: "batch/v1", kind: "Job", namespace, name: job.name, uid: job.uid };
-  const now = await retryRead(
-    () => kube.get<CronJob>("cronjobs.batch", name, { namespace }, signal),
-    signal,
-  );
-  const status = { active: [...(now?.status?.active ?? []), own] };
-  await kube.patch(
-    "cronjobs.batch",
-    name,
-    { status },
-    { namespace, subresource: "status" },
-    signal,
-  );
+  await retryingCall(say`updating the status of CronJob ${name}`, signal, async (within) => {
+    const now = await kube.get<CronJob>("cronjobs.batch", name, { namespace }, within);
+    const others = (now?.status?.active ?? []).filter(({ uid }) => uid !== job.uid);
+    // The controller may list a Job of its own meanwhile, and would not list it again.
+    const metadata = { resourceVersion: now?.metadata.resourceVersion };
+    const patch = { metadata, status: { active: [...others, own] } };
+    await kube.patch("cronjobs.batch", name, patch, { namespace, subresource: "status" }, within);
+  });
 }

@@ -209,3 +209,16 @@ test.each<[Record<string, string[]>, string[]]>([
   const serving = ["a/web", "a/worker", "a/cache", "a/db"];
   expect(pickClients(serving, store, "shop", ["a/worker", "a/db"])).toEqual(clients);
 });
+
+test.each<[string, Tables, string | undefined]>([
+  ["a DELETE, and one write", { users: 0, orders: 1 }, "lost"],
+  ["a TRUNCATE, and 20 writes", { users: truncated(0), orders: truncated(20) }, "lost"],
+  ["new tables, and 23 writes", { users: recreated(0), orders: recreated(23) }, "unknown"],
+  ["a DELETE that PostgreSQL counted", { users: 0, orders: { rows: 41, deleted: 40 } }, "unknown"],
+  ["a copy, and 20 writes", { people: 5, sales: 60 }, "moved"],
+  ["one emptied table, and 20 writes", { users: 0, orders: 60 }, undefined],
+])("the suite's own writes hide no loss: %s", (_, after, kind) => {
+  const before = inPostgres({ users: 5, orders: { rows: 40, deleted: 0 } });
+  const { losses } = compareTables({ before, after: inPostgres(after), ownWrites: 25 });
+  expect(losses[0]?.kind).toBe(kind);
+});

@@ -20,7 +20,7 @@ const MAX_NAMES = 10;
 
 export function findLosses(
   { pairs, added }: Pairing,
-  { before, after, original }: Readings,
+  { before, after, original, ownWrites = 0 }: Readings,
 ): readonly DatabaseLoss[] {
   const known = new Set(before.databases.map(({ name }) => name));
   const unreadNew = after.databases.filter(({ name, unread }) => unread && !known.has(name));
@@ -33,7 +33,7 @@ export function findLosses(
       (table) => holdsData(table) && (table.database === database || !known.has(table.database)),
     );
     const newCounts = [...newTables.map(countedRows), ...unreadNew.map(() => undefined)];
-    return findLoss(database, own, newCounts) ?? [];
+    return findLoss(database, own, newCounts, ownWrites) ?? [];
   });
 }
 
@@ -52,18 +52,23 @@ function findLoss(
   database: string,
   pairs: readonly TablePair[],
   newCounts: readonly (number | undefined)[],
+  ownWrites: number,
 ): DatabaseLoss | undefined {
   const held = (pair: TablePair): number => countedRows(pair.before) ?? 0;
   const losing = pairs.filter(hasShrunk).toSorted((a, b) => held(b) - held(a));
-  if (losing.length === 0 || pairs.some(hasKeptRows)) return undefined;
+  if (losing.length === 0 || pairs.some((pair) => hasKeptRows(pair, ownWrites))) return undefined;
   const counts = [...pairs.map(rowsAfter), ...newCounts];
   const rows = {
     rowsBefore: pairs.reduce((sum, pair) => sum + held(pair), 0),
     rowsAfter: counts.reduce<number>((sum, count) => sum + (count ?? 0), 0),
   };
-  const ifNotMoved = counts.includes(undefined) ? "unknown" : "lost";
+  const isMostLeft = (left: number): boolean => 2 * left >= rows.rowsBefore;
+  const isMoved = isMostLeft(rows.rowsAfter - ownWrites);
+  const mayBeOurs = !isMoved && isMostLeft(rows.rowsAfter);
+  const ifNotMoved = mayBeOurs || counts.includes(undefined) ? "unknown" : "lost";
   return {
-    kind: 2 * rows.rowsAfter >= rows.rowsBefore ? "moved" : ifNotMoved,
+    kind: isMoved ? "moved" : ifNotMoved,
+    ...(mayBeOurs && { mayBeOurs }),
     database: labelName(database),
     tables: losing.slice(0, MAX_NAMES).map((pair) => labelTable(pair.before)),
     tableCount: losing.length,
@@ -73,13 +78,17 @@ function findLoss(
 
 /**
  * Whether a table still has rows from before. Those of a table that was truncated or created again
- * may be new, such as the administrator that an application adds to an empty database.
+ * may be new, such as the administrator that an application adds to an empty database. So may those
+ * of a table that lost rows while Firedrill's requests were adding others.
  */
-function hasKeptRows(pair: TablePair): boolean {
+function hasKeptRows(pair: TablePair, ownWrites: number): boolean {
   const { before, after } = pair;
   if (before.rows === 0 || after === undefined || (countedRows(after) ?? 0) === 0) return false;
   const isRecreated = before.instance !== undefined && before.id !== after.id;
   const isRebuilt =
     before.file !== undefined && after.file !== undefined && before.file !== after.file;
-  return !(isRecreated || (isRebuilt && hasShrunk(pair)));
+  const [held = 0, left = 0] = [countedRows(before), countedRows(after)];
+  const isRefilled = left < held && left <= ownWrites;
+  const wasDeleted = held > 0 && (after.deleted ?? 0) - (before.deleted ?? Infinity) >= held;
+  return !(isRecreated || isRefilled || wasDeleted || (isRebuilt && hasShrunk(pair)));
 }

@@ -2,7 +2,9 @@
 // before and after the change, and polls only the catalogue in between.
 
 import type { ReleaseChanged } from "../../../../core/application/release.ts";
+import { countMaxWrites } from "../../../../core/application/team-requests.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
+import type { Playbook } from "../../../../core/playbook.ts";
 import type { Journal } from "../../../../journal/journal.ts";
 import type { ObserveRun } from "../../../../runner/run/observer.ts";
 import { bestEffort, orUnknown } from "../../../../util/attempt.ts";
@@ -29,6 +31,7 @@ interface Watch {
   readonly kube: KubeClient;
   readonly journal: Journal;
   readonly takeCensus: TakeCensus;
+  readonly workloads: Playbook["workloads"];
   /** What the change did. Undefined if it was cut short. */
   readonly readResult: () => ReleaseChanged | undefined;
 }
@@ -54,16 +57,21 @@ export const observeTables: ObserveRun = ({ playbook, adapters, target: { kube }
           listRunningJobs(kube, namespaces, within),
         );
         result = undefined;
-        return watchTables({ kube, journal, takeCensus, readResult: () => result }, signal);
+        const { workloads } = playbook;
+        return watchTables(
+          { kube, journal, takeCensus, workloads, readResult: () => result },
+          signal,
+        );
       },
     }),
   };
 };
 
 async function watchTables(
-  { kube, journal, takeCensus, readResult }: Watch,
+  { kube, journal, takeCensus, workloads: settings, readResult }: Watch,
   signal: AbortSignal,
 ): Promise<AsyncDisposable> {
+  const startedMs = journal.nowMs();
   const census = await takeCensus(true, signal);
   const earlier = await orUnknown(listServingPods(kube, signal));
   const listOldPods = async (within: AbortSignal): Promise<readonly string[]> => {
@@ -85,6 +93,7 @@ async function watchTables(
         workloads.removed.includes(store.workloads[0]),
       );
       const later = await takeCensus(status === "done" && !isRemoved, signal);
+      const ownWrites = countMaxWrites(settings, journal.nowMs() - startedMs);
       for (const { store, before, poll } of followed) {
         const after = later.get(store) ?? null;
         const original = store.rememberFirst(before);
@@ -92,7 +101,7 @@ async function watchTables(
         const comparison =
           before === null || after === null || poll === null
             ? UNREACHED
-            : compareStore(store, { before, after, original, poll }, result);
+            : compareStore(store, { before, after, original, poll, ownWrites }, result);
         journal.append({
           type: "tables.compared",
           data: { to: result.to, workload: store.workloads[0], ...comparison },
@@ -107,11 +116,12 @@ interface Seen {
   readonly after: StoreTables;
   readonly original: StoreTables | null;
   readonly poll: CataloguePoll;
+  readonly ownWrites: number;
 }
 
 function compareStore(
   store: SqlStore,
-  { before, after, original, poll }: Seen,
+  { before, after, original, poll, ownWrites }: Seen,
   { to, workloads: { replaced, removed } }: ReleaseChanged,
 ): TablesComparison {
   const sightings = new Map(
@@ -123,6 +133,11 @@ function compareStore(
       return [key, { ...seen, oldPods }];
     }),
   );
-  const readings = { before, after, ...(to === "old" && original !== null && { original }) };
+  const readings = {
+    before,
+    after,
+    ownWrites,
+    ...(to === "old" && original !== null && { original }),
+  };
   return compareTables(readings, sightings);
 }

@@ -11,6 +11,8 @@ export interface Readings {
   readonly after: StoreTables;
   /** The store before the upgrade, if this change rolls that upgrade back. */
   readonly original?: StoreTables | undefined;
+  /** The most writes that the team's own requests sent between the two. Each may have added a row. */
+  readonly ownWrites?: number;
 }
 
 export interface PlacedTable extends StoreTable {

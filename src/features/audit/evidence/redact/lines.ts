@@ -138,11 +138,11 @@ function redactLine(
     if (inner === null || typeof inner !== "object") return inner;
     if (key === "controls" || key === "tool") return inner;
     const free = open || OPEN_MAPS.has(key);
+    // A database may quote a row's values in its error.
+    const kept = Object.entries(inner).filter(([name]) => name !== "sqlError");
+    values += Object.keys(inner).length - kept.length;
     return Object.fromEntries(
-      Object.entries(inner).map(([name, each]) => [
-        free ? text(name) : name,
-        walk(each, name, free),
-      ]),
+      kept.map(([name, each]) => [free ? text(name) : name, walk(each, name, free)]),
     );
   };
   // A merged ledger's line wraps a source line, which needs its own redaction mark to keep the

@@ -230,7 +230,16 @@ test("a URL probe loses its host but keeps the ID that objectives use", () => {
 
 test("a pod's events and log are dropped, whichever fields are redacted", () => {
   const line = JSON.stringify({
-    data: { pods: [{ podLog: ["Ada"], podEvents: ["Ada"], podErrors: [{ line: "Ada" }] }] },
+    data: {
+      pods: [
+        {
+          podLog: ["Ada"],
+          podEvents: ["Ada"],
+          podErrors: [{ line: "Ada" }],
+          sqlError: { say: "Ada" },
+        },
+      ],
+    },
   });
   const { text } = redactLines(line, {
     replace: (plain) => plain,

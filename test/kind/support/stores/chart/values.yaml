@@ -4,8 +4,11 @@ node: ""
 
 web:
   enabled: false
-  # "add" keeps the old column, and "rename" doesn't.
+  # "add" keeps the old column, and "rename" doesn't. "wipe" also deletes all rows, and "fail" fails.
   migration: add
+  sessionKey: first
+  # The query of a CronJob. Empty: there is none.
+  report: ""
   refusesNewerSchema: false
   hasReleaseInSelector: false
 

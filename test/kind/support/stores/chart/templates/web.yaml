@@ -28,6 +28,7 @@ spec:
           command: [node, --input-type=module, -e, {{ .Files.Get "web.js" | toJson }}]
           env:
             - { name: RELEASE, value: "{{ .Values.release }}" }
+            - { name: SIGNING, value: "{{ .Values.web.sessionKey }}" }
             - { name: REFUSES_NEWER_SCHEMA, value: "{{ .Values.web.refusesNewerSchema }}" }
             - { name: PGHOST, value: db }
             - { name: PGUSER, value: postgres }
@@ -50,9 +51,13 @@ spec:
           command: [sh, -c, 'until pg_isready; do sleep 1; done; psql -c "$0"']
           args:
             {{- if .Release.IsInstall }}
-            - CREATE TABLE orders (name text)
+            - CREATE TABLE orders (name text); INSERT INTO orders SELECT 'order' FROM generate_series(1, 500)
             {{- else if eq .Values.web.migration "add" }}
             - ALTER TABLE orders ADD IF NOT EXISTS title text
+            {{- else if eq .Values.web.migration "wipe" }}
+            - ALTER TABLE orders ADD IF NOT EXISTS title text; DELETE FROM orders
+            {{- else if eq .Values.web.migration "fail" }}
+            - ALTER TABLE orders ADD title text NOT NULL
             {{- else }}
             - ALTER TABLE orders RENAME name TO title
             {{- end }}
@@ -60,4 +65,27 @@ spec:
             - { name: PGHOST, value: db }
             - { name: PGUSER, value: postgres }
             - { name: PGPASSWORD, valueFrom: { secretKeyRef: { name: db, key: password } } }
+{{- with .Values.web.report }}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: { name: report }
+spec:
+  schedule: "0 0 29 2 *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 0
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: report
+              image: localhost/postgres:15
+              command: [psql, -c, {{ quote . }}]
+              env:
+                - { name: PGHOST, value: db }
+                - { name: PGUSER, value: postgres }
+                - { name: PGPASSWORD, valueFrom: { secretKeyRef: { name: db, key: password } } }
+{{- end }}
 {{- end }}
