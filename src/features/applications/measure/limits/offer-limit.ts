@@ -12,7 +12,7 @@ export function offerLimit({ traits, type, limits = {} }: Failure): Text {
   const waitsForNode = (type === "node" || type === "eviction") && mayBeBoundToNode(traits);
   const limit =
     downForMs === undefined
-      ? say`To allow that, add ${`${name}: { downFor: 60s }`} to your suite's spec.workloads, and ${`dependsOn: [${name}]`} to the workloads that need it.`
+      ? say`To allow that, run a suite (docs/reference/limits.md) whose spec.workloads has ${`${name}: { downFor: 60s }`}, and add ${`dependsOn: [${name}]`} to the workloads that need it.`
       : say`Make it start faster, or raise its downFor in your suite.`;
   if (!waitsForNode || accept.some(({ downUntilUndo }) => downUntilUndo)) return limit;
   return joinSentences(
