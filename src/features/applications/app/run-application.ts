@@ -14,6 +14,6 @@ export async function runApplication(group: Group, session: TargetSession): Prom
   const { target } = await deployAndOpen(group, session);
   await requireKnownStores(playbooks, target, session.io.interrupted);
   await requireTeamChecks(playbooks, target, session);
-  await using instruments = await shareInstruments(target, playbooks);
+  await using instruments = await shareInstruments(target, playbooks, session.io.interrupted);
   await session.run(playbooks, { ...instruments, split: splitByNode });
 }

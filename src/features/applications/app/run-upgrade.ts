@@ -40,7 +40,7 @@ export async function runUpgrade(group: Group, session: TargetSession): Promise<
 
   // 4. Share one probing pod and the stores' test rows between all runs, so that rows written to
   //    the old release are read back from the new one.
-  await using instruments = await shareInstruments(target, playbooks);
+  await using instruments = await shareInstruments(target, playbooks, session.io.interrupted);
   const setting = { ...instruments, split: splitByNode };
 
   // 5. Upgrade. This is an ordinary run (`runJournaled`), in which

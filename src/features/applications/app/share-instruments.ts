@@ -12,9 +12,10 @@ import { shareStores } from "./share-stores.ts";
 export async function shareInstruments(
   target: Target,
   playbooks: readonly Playbook[],
+  signal: AbortSignal,
 ): Promise<Instruments> {
   await using stack = resourceStack();
-  const probing = await shareProbingPod(target, playbooks);
+  const probing = await shareProbingPod(target, playbooks, signal);
   if (probing !== null) stack.use(probing);
   const probed = probing ?? { target, options: {} };
   const stores = await shareStores(probed.target, playbooks, probed);

@@ -4,8 +4,11 @@
 import type { Playbook } from "../../../core/playbook.ts";
 import { SERVICE_PROBE } from "../../../core/records/customers.ts";
 import type { Target } from "../../../core/target/target.ts";
+import { serviceParams } from "../../../probes/kinds/service.ts";
+import { withCanaries } from "../../../runner/measuring/with-canaries.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import type { Instruments } from "./instruments.ts";
+import { isUpgrade } from "./release-playbooks.ts";
 
 /**
  * Keeps one probing pod for all runs of the playbooks. Null on a real cluster, where each run must
@@ -14,6 +17,7 @@ import type { Instruments } from "./instruments.ts";
 export async function shareProbingPod(
   target: Target,
   playbooks: readonly Playbook[],
+  signal: AbortSignal,
 ): Promise<Instruments | null> {
   if (target.environment !== "disposable" || target.kube === null || !playbooks.every(canShare))
     return null;
@@ -23,6 +27,11 @@ export async function shareProbingPod(
     import("../runner/keep-facts.ts"),
   ]);
   const pods = openSharedPods(target);
+  // An upgrade takes no node down, so its pod's place is known before its plan.
+  const upgrade = playbooks.find(isUpgrade);
+  const probe = upgrade?.probes.find(({ type }) => type === SERVICE_PROBE);
+  const kube = upgrade && withCanaries(target, upgrade.canaries, {}).kube;
+  if (kube && probe) pods.startEarly(kube, serviceParams.parse(probe.params), signal);
   return {
     target: keepFacts(pods.target, playbooks),
     options: {

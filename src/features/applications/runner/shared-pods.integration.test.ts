@@ -6,7 +6,7 @@ import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import { memoryTarget } from "../../../../test/support/memory-target.ts";
 import { webServer } from "../../../../test/support/web-server.ts";
 import { canaryMeta } from "../../../core/kube/canary/canaries.ts";
-import type { Pod } from "../../../core/kube/objects.ts";
+import type { Node, Pod } from "../../../core/kube/objects.ts";
 import { PROBES_NAMESPACE } from "../../../core/kube/permission.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { deleteCanaries } from "../../../operations/kube/canaries.ts";
@@ -23,7 +23,7 @@ import { openSharedPods } from "./shared-pods.ts";
 const { signal } = new AbortController();
 const TOKEN = "t0ken";
 
-async function startSuite() {
+async function startSuite(isEarly = false) {
   const expiry = new AbortController();
   const silences: number[] = [];
   const agent = createAgent({
@@ -35,10 +35,10 @@ async function startSuite() {
   });
   await once(agent.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => void agent.close());
-  const state = { answers: true, created: 0, node: "cp", image: "" };
+  const state = { answers: true, refusals: 0, created: 0, node: "cp", image: "" };
   const linkTo = () =>
     openLink(async () => {
-      if (!state.answers) throw new Error("no answer");
+      if (!state.answers || state.refusals-- > 0) throw new Error("no answer");
       return connect((agent.address() as AddressInfo).port, "127.0.0.1");
     }, TOKEN);
   const kube = fakeKube();
@@ -52,7 +52,8 @@ async function startSuite() {
   const pods = openSharedPods(target, async (_kube, { runId, place }) => {
     const name = `firedrill-client-${++state.created}`;
     const metadata = { ...canaryMeta(kube, name, runId), namespace: PROBES_NAMESPACE };
-    kube.put("pods", { metadata, spec: { nodeName: place.nodes[0] } } as Pod);
+    const status = { containerStatuses: [{ name: "client", state: { running: {} } }] };
+    kube.put("pods", { metadata, spec: { nodeName: place.nodes[0] }, status } as unknown as Pod);
     return { namespace: PROBES_NAMESPACE, name, token: TOKEN };
   });
   const provide = () => {
@@ -60,6 +61,12 @@ async function startSuite() {
     const place = { zone: null, nodes: [state.node] };
     return pods.provide(kube, { runId: "run-1", params, place, silenceMs: 1234 }, signal, linkTo);
   };
+  if (isEarly) {
+    const status = { conditions: [{ type: "Ready", status: "True" }] };
+    kube.put("nodes", { metadata: { name: "cp" }, status } as Node);
+    pods.startEarly(kube, serviceParams.parse({ workloads: "all" }), signal);
+    state.refusals = 1;
+  }
   return { first: await provide(), provide, pods, target, kube, state, expiry, silences, linkTo };
 }
 
@@ -101,4 +108,9 @@ test("the pod is a leftover only to other commands, and only until its own has e
   expect(await target.residue([], signal)).toMatchObject([{ kind: "canaries" }]);
   await pods[Symbol.asyncDispose]();
   expect(await target.residue([], signal)).toEqual([]);
+});
+
+test("the first run waits for a pod that was started early, and sets its own time", async () => {
+  const { state, silences } = await startSuite(true);
+  expect([state.created, silences]).toEqual([1, [1234]]);
 });

@@ -8,10 +8,10 @@ import { PROBES_NAMESPACE } from "../../../core/kube/permission.ts";
 import { deleteRunCanaries } from "../../../core/operations/builders.ts";
 import { retryRead } from "../../../core/patient-read.ts";
 import type { Target } from "../../../core/target/target.ts";
-import { probeImage } from "../../../probes/kinds/service.ts";
+import { probeImage, type ServiceParams } from "../../../probes/kinds/service.ts";
 import type { AgentLink } from "../../../probes/service/link.ts";
 import type { PodProvider } from "../../../probes/service/place.ts";
-import { createPod, type PodRequest } from "../../../probes/service/pod.ts";
+import { awaitPod, createPod, findPlaces, type PodRequest } from "../../../probes/service/pod.ts";
 import type { AgentPod } from "../../../probes/service/protocol.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort, orUnknown } from "../../../util/attempt.ts";
@@ -21,6 +21,8 @@ import { randomHex } from "../../../util/random.ts";
 
 /** A command that was told to stop must end within seconds. */
 const REMOVE_WITHIN_MS = 3000;
+/** Outlasts the first run's guards. That run then sets its own time. */
+const EARLY_SILENCE_MS = 300_000;
 
 interface SharedPods extends AsyncDisposable {
   /** Takes the place of a run's id in their labels, so that no run's clean-up removes them. */
@@ -28,6 +30,8 @@ interface SharedPods extends AsyncDisposable {
   /** The target, changed so that its scans for leftovers overlook these pods. */
   readonly target: Target;
   readonly provide: PodProvider;
+  /** Starts the pod that the first run will ask for, while that run is still checking its guards. */
+  readonly startEarly: (kube: KubeClient, params: ServiceParams, signal: AbortSignal) => void;
 }
 
 /** Returns a provider that reuses a pod with the same settings, and removes its pods at the end. */
@@ -36,14 +40,39 @@ export function openSharedPods(target: Target, create = createPod): SharedPods {
   const owner = `suite-${id}`;
   const pods = new Map<string, AgentPod>();
   let isUsed = false;
+  let early: Promise<unknown> = Promise.resolve();
+  /** Its program may not answer yet. */
+  let starting: AgentPod | undefined;
+  const createEarly: (...args: Parameters<SharedPods["startEarly"]>) => Promise<void> = async (
+    kube,
+    params,
+    signal,
+  ) => {
+    const [place] = await findPlaces(kube, params, new Set(), signal);
+    if (place === undefined) return;
+    const request = { runId: owner, params, place, silenceMs: EARLY_SILENCE_MS };
+    starting = await create(kube, request, signal);
+    pods.set(describeSettings(kube, request), starting);
+  };
   return {
     owner,
+    startEarly: (...args) => {
+      isUsed = true;
+      // The run meets the same error again, and reports it.
+      early = bestEffort(createEarly(...args));
+    },
     target: { ...target, residue: (tags, signal) => target.residue([...tags, `fd-${id}`], signal) },
     provide: async (kube, request, signal, linkTo) => {
+      await early;
       const settings = describeSettings(kube, request);
       const earlier = pods.get(settings);
       if (earlier !== undefined) {
         using link = linkTo(earlier);
+        if (earlier === starting) {
+          starting = undefined;
+          const answers = (within: AbortSignal) => link.ask({ op: "clock" }, within);
+          await awaitPod(kube, earlier, probeImage(request.params), answers, signal);
+        }
         if ((await orUnknown(takeOver(kube, earlier, link, request, signal))) === true)
           return earlier;
         // It would hold its share of a small node's CPU.
@@ -62,6 +91,7 @@ export function openSharedPods(target: Target, create = createPod): SharedPods {
       return pod;
     },
     [Symbol.asyncDispose]: async () => {
+      await early;
       if (isUsed) await removeSharedPods(target, owner);
     },
   };
@@ -74,7 +104,8 @@ function describeSettings({ canaries }: KubeClient, { params, place }: PodReques
     params.labels ?? {},
     params.pullSecret ?? "",
     place.zone,
-    canaries ?? null,
+    // That image is for other canaries, and is known only once the cluster's facts are read.
+    canaries ? { ...canaries, image: null } : null,
   ]);
 }
 
