@@ -33,7 +33,7 @@ describe("a suite", needs((await whyNoKind()) ?? missingPrograms("helm", "kubect
          set: { runCronJobs: true }, workloads: { ${workloads} }, playbooks: [application/upgrade] } }`,
     );
     using witness = startWitness(cli, namespace, "web");
-    const args = upgradeArgs(namespace, { part: "web", ...releases }).with(-1, suite);
+    const args = [...upgradeArgs(namespace, { part: "web", ...releases }).slice(0, -1), suite];
     const { code, stdout, stderr } = await cli.run(args, { env: { PIN: "opensesame-2" } });
     const witnessed = witness.count();
     const output = (stdout + stderr).replaceAll(/\s+/g, " ");

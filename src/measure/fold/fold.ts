@@ -175,13 +175,11 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
 }
 
 function readRun(events: Iterable<RunEvent>): { collected: Collected; measured: MeasuredRun } {
-  const written = collect(events);
-  const measured = measureRun(written);
-  const collected = JUDGES.reduce(
-    (last, { refineObjectives }) =>
-      refineObjectives ? { ...last, objectives: refineObjectives(last, measured.evidence) } : last,
-    written,
-  );
+  let collected = collect(events);
+  const measured = measureRun(collected);
+  for (const { refineObjectives } of JUDGES)
+    if (refineObjectives !== undefined)
+      collected = { ...collected, objectives: refineObjectives(collected, measured.evidence) };
   return { collected, measured };
 }
 

@@ -138,13 +138,19 @@ export async function makePlan(
     seed,
     ...listSupplied(playbook),
     ...explainUnwatched(playbook),
-    ...(playbook.accept && { accept: playbook.accept }),
-    ...(playbook.workloads && { workloadsDigest: sha256(stableStringify(playbook.workloads)) }),
+    ...listAllowances(playbook),
     ...(watched.length > 0 &&
       steps.some(({ nodesDown }) => nodesDown !== undefined) && { prefersWatched: true }),
     steps,
     longestMs: Math.min(playbook.guards.maxDurationMs, maxMethodMs(playbook, steps)) + undoMs,
     needs: (await Promise.all(needs)).flat(),
+  };
+}
+
+function listAllowances({ accept, workloads }: Playbook): Pick<Plan, "accept" | "workloadsDigest"> {
+  return {
+    ...(accept && { accept }),
+    ...(workloads && { workloadsDigest: sha256(stableStringify(workloads)) }),
   };
 }
 

@@ -4,15 +4,13 @@
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import type { KubeEvent, Pod } from "../../../../core/kube/objects.ts";
 import { hasPodFailed } from "../../../../core/kube/pod-status.ts";
+import { isWebhookUnreachable } from "../../../../core/kube/webhook-errors.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import type { Waiting } from "../readiness.ts";
 import { saveFailedLogs } from "./failed-logs.ts";
 
 /** Only a Deployment or ReplicaSet has a condition for this. Other controllers send an event. */
 const REFUSALS = { fieldSelector: "reason=FailedCreate" };
-
-/** The webhook may be starting, and a controller may wait minutes before it tries again. */
-const UNANSWERED_WEBHOOK = /failed calling webhook/;
 
 export interface FailureWatch {
   readonly inspect: (
@@ -36,7 +34,8 @@ export async function watchFailures(kube: KubeClient, start: AbortSignal): Promi
       const events = earlier && waiting.some(lacksPod) ? await listRefusals(signal) : [];
       const refusals = (events ?? [])
         .filter((event) => !earlier?.includes(identify(event)))
-        .filter(({ message = "" }) => !UNANSWERED_WEBHOOK.test(message));
+        // The webhook may be starting, and a controller may wait minutes before it tries again.
+        .filter(({ message = "" }) => !isWebhookUnreachable(message));
       const inspected = await Promise.all(
         waiting.map((each) => addLog(addTrouble(each, refusals), pods, signal)),
       );

@@ -1,12 +1,11 @@
 // Keeps Firedrill's Job and a CronJob's scheduled Jobs apart, if its `concurrencyPolicy` asks for
 // that. It never suspends the CronJob, because a killed runner would leave it suspended.
 
-import { retryingCall } from "../../../../clients/kube/retry.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { findJobEnd, type Job } from "../../../../core/kube/job-status.ts";
 import type { Pod } from "../../../../core/kube/objects.ts";
+import { kubeErrorStatus } from "../../../../core/kube/status.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
-import { say } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import { monoMs } from "../../../../util/clock.ts";
 import { poll } from "../../../../util/poll.ts";
@@ -70,12 +69,19 @@ export async function holdTurn(
   signal: AbortSignal,
 ): Promise<void> {
   const own = { apiVersion: "batch/v1", kind: "Job", namespace, name: job.name, uid: job.uid };
-  await retryingCall(say`updating the status of CronJob ${name}`, signal, async (within) => {
-    const now = await kube.get<CronJob>("cronjobs.batch", name, { namespace }, within);
-    const others = (now?.status?.active ?? []).filter(({ uid }) => uid !== job.uid);
+  const list = async (): Promise<true | undefined> => {
+    const read = () => kube.get<CronJob>("cronjobs.batch", name, { namespace }, signal);
+    const now = await retryRead(read, signal);
     // The controller may list a Job of its own meanwhile, and would not list it again.
     const metadata = { resourceVersion: now?.metadata.resourceVersion };
-    const patch = { metadata, status: { active: [...others, own] } };
-    await kube.patch("cronjobs.batch", name, patch, { namespace, subresource: "status" }, within);
-  });
+    const patch = { metadata, status: { active: [...(now?.status?.active ?? []), own] } };
+    try {
+      await kube.patch("cronjobs.batch", name, patch, { namespace, subresource: "status" }, signal);
+      return true;
+    } catch (error) {
+      if (kubeErrorStatus(error)?.code !== 409) throw error;
+      return undefined;
+    }
+  };
+  await poll(list, { everyMs: POLL_MS, signal });
 }
