@@ -24,12 +24,12 @@ const BARE = [{ url: "tcp://web:80" }];
 async function place(
   destination: Destination,
   answer: (request: Request, deadlineMs: number) => Answer,
-  { room = 30, timesRecovery = false } = {},
+  { room = 30, timesRecovery = false, aloneMs = 8000, crowdedMs = 8000 } = {},
 ) {
   const ask: AgentLink["ask"] = async (question) =>
     question.op === "try"
-      ? { nowMs: 0, answer: answer(question.request, question.deadlineMs), timesMs: [8000] }
-      : { nowMs: 0, timesMs: Array.from({ length: room }, () => 8000) };
+      ? { nowMs: 0, answer: answer(question.request, question.deadlineMs), timesMs: [aloneMs] }
+      : { nowMs: 0, timesMs: Array.from({ length: room }, () => crowdedMs) };
   const openLink = () => ({ ask, [Symbol.dispose]: () => undefined });
   const candidates = await buildCandidates(destination, { kube: null, shell: undefined }, signal);
   const tried = await tryDestination(
@@ -60,6 +60,16 @@ test.each([
   const answer = ({ url }: Request, deadlineMs: number) =>
     url.endsWith("export") && deadlineMs < 8000 ? SILENT : OK;
   expect(await place(named, answer, options)).toEqual(probes);
+});
+
+test.each([
+  [{ aloneMs: 60, crowdedMs: 180 }, 200],
+  [{ aloneMs: 60, crowdedMs: 70 }, 50],
+  [{ aloneMs: 5, crowdedMs: 15 }, 50],
+])("a front page with %j is asked every %i ms", async (times, everyMs) => {
+  expect(await place(WEB, () => OK, times)).toEqual([
+    `customers: GET http://web/ every ${everyMs}`,
+  ]);
 });
 
 test.each([

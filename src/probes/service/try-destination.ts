@@ -7,6 +7,7 @@ import type { Answer, Request } from "../request/attempt.ts";
 import { buildRequest, type Sources } from "../request/build.ts";
 import type { RequestSettings } from "../request/fields.ts";
 import { fitSlowPage } from "./fit-slow-page.ts";
+import { isCostlyPage } from "./is-costly-page.ts";
 import type { AgentLink } from "./link.ts";
 import type { Destination } from "./requests.ts";
 import {
@@ -23,8 +24,8 @@ import type { Chosen } from "./working-probe.ts";
 const MAX_APPLICATION_SILENCES = 4;
 /** After this many, a page that the team named may be slow. */
 const SILENCES_OF_SLOW_PAGE = 2;
-/** PostgreSQL starts a process for each connection, and may log it. */
-const POSTGRES_EVERY_MS = 200;
+/** For a costly page, and for PostgreSQL, which starts a process for each connection. */
+const COSTLY_EVERY_MS = 200;
 
 export interface Failing {
   readonly subject: string;
@@ -84,7 +85,8 @@ export async function tryDestination(
   const patience = watchesWholeApplication(trying.probe) ? MAX_APPLICATION_SILENCES : undefined;
   const attempt = (each: Candidates, maxSilences = patience): Promise<Tried> =>
     tryCandidates(link, { ...each, destination }, { ...trying, maxSilences }, signal);
-  if (candidates.usual === undefined) return [await attempt(candidates)];
+  if (candidates.usual === undefined)
+    return [await spareServer(link, await attempt(candidates), trying.probe, signal)];
   const named = await attempt(candidates, SILENCES_OF_SLOW_PAGE);
   if (!("why" in named && named.isSilent)) return [named];
   const usual = await attempt(candidates.usual);
@@ -99,6 +101,21 @@ export async function tryDestination(
   if ("why" in slow) return [{ subject: destination.subject, why: slow.why }];
   const settings = { ...first.settings, connection: request.connection, status: slow.status };
   return [usual, { destination, settings, pace: slow.pace }];
+}
+
+/** Slows the requests for a page that Firedrill chose itself, if they could overload the server. */
+async function spareServer(
+  link: AgentLink,
+  tried: Tried,
+  probe: ProbeSpec,
+  signal: AbortSignal,
+): Promise<Tried> {
+  if ("why" in tried || !watchesWholeApplication(probe) || probe.everyMs >= COSTLY_EVERY_MS)
+    return tried;
+  const { request } = tried;
+  const isCostly =
+    request.url.startsWith("http") && (await isCostlyPage(link, request, probe, signal));
+  return isCostly ? { ...tried, pace: { everyMs: COSTLY_EVERY_MS } } : tried;
 }
 
 async function tryCandidates(
@@ -140,6 +157,6 @@ async function tryCandidates(
     destination,
     request,
     settings: { ...settings, ...(status !== undefined && { status }) },
-    ...(isCostly && { pace: { everyMs: Math.max(probe.everyMs, POSTGRES_EVERY_MS) } }),
+    ...(isCostly && { pace: { everyMs: Math.max(probe.everyMs, COSTLY_EVERY_MS) } }),
   };
 }
