@@ -131,6 +131,24 @@ test.each<[string, Login, Call[]]>([
   expect([reasons, working.length, app.state.logins]).toEqual([[], calls.length, 1]);
 });
 
+test("a copy through a route takes the first way that works, with the same session", async () => {
+  await using app = await start();
+  const direct = { subject: "a", settings: app.toSettings(NOTES, FORM) };
+  const [wrong, route] = [app.toSettings({ url: "/admin" }, FORM), { name: "r", controller: "c" }];
+  const destinations = [
+    direct,
+    { subject: "works", settings: wrong, fallbacks: [direct.settings], route },
+    { subject: "fails", settings: wrong, route },
+  ];
+  const [candidates = []] = await buildTeamCandidates(destinations, SOURCES, signal);
+  expect(await tryTeamRequests(candidates, { probe, openLink: app.open }, signal)).toMatchObject([
+    { destination: direct },
+    { destination: { subject: "works" }, settings: direct.settings },
+    { subject: "fails", why: expect.anything() },
+  ]);
+  expect(app.state.logins).toBe(1);
+});
+
 test.each<[string, Login | undefined, Call[]]>([
   ["returned 401", { ...API, json: { user: { password: { env: "WRONG" } } } }, [NOTES]],
   ["set no cookie", API, [NOTES]],

@@ -1,5 +1,6 @@
 // Tries the requests that a team listed for one workload, before any fault. Nothing stands in for
-// them: each one works as it is written, or the run is refused.
+// them: each one works as it is written, or the run is refused. Their copies through a route are
+// extras, as routes are.
 
 import { retryRead } from "../../core/patient-read.ts";
 import { SAMPLE } from "../../core/probe.ts";
@@ -7,7 +8,7 @@ import { type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import type { Answer, Login, Request } from "../request/attempt.ts";
 import { buildRequest, describeFailure, type Sources } from "../request/build.ts";
-import { describeRequest, type TeamSettings } from "../request/fields.ts";
+import { describeRequest, type RequestSettings, type TeamSettings } from "../request/fields.ts";
 import type { AgentLink } from "./link.ts";
 import type { Destination } from "./requests.ts";
 import { isTurnedAway } from "./sessions.ts";
@@ -25,6 +26,7 @@ const RETRY_MS = 500;
 export interface TeamCandidate {
   readonly destination: Destination;
   readonly team: TeamSettings;
+  readonly settings: RequestSettings;
   readonly request: Request;
 }
 
@@ -38,10 +40,12 @@ export async function buildTeamCandidates(
 ): Promise<readonly (readonly TeamCandidate[])[]> {
   const candidates: TeamCandidate[] = [];
   for (const destination of destinations) {
-    const { settings } = destination;
-    if (settings.team === undefined) continue;
-    const request = await buildRequest(settings, sources, signal);
-    candidates.push({ destination, team: settings.team, request });
+    const { team } = destination.settings;
+    if (team === undefined) continue;
+    for (const settings of [destination.settings, ...(destination.fallbacks ?? [])]) {
+      const request = await buildRequest(settings, sources, signal);
+      candidates.push({ destination, team, settings, request });
+    }
   }
   return [...Map.groupBy(candidates, ({ team }) => team.workload).values()];
 }
@@ -60,12 +64,41 @@ export async function tryTeamRequests(
   ];
   const problem = login && (await tryLogin(login, trial, signal));
   if (problem) return failAll(say`the login of ${first.team.workload} failed: ${problem}`);
-  const tried = await Promise.all(candidates.map((each) => tryCandidate(each, trial, signal)));
-  if (login === undefined || !tried.every((each) => "isPublic" in each && each.isPublic))
-    return tried;
-  return failAll(
-    say`all requests of ${first.team.workload} succeed without the login too, so nothing shows that it works; list one that needs it, or remove "login"`,
+  const direct = candidates.filter(({ destination }) => destination.route === undefined);
+  const tried = await Promise.all(direct.map((each) => tryCandidate(each, trial, signal)));
+  if (login !== undefined && tried.every((each) => "isPublic" in each && each.isPublic))
+    return failAll(
+      say`all requests of ${first.team.workload} succeed without the login too, so nothing shows that it works; list one that needs it, or remove "login"`,
+    );
+  // The run is refused then, and a rejected password must not be sent again.
+  if (tried.some((each) => "why" in each)) return tried;
+  const routed = Map.groupBy(
+    candidates.filter((each) => !direct.includes(each)),
+    ({ destination }) => destination,
   );
+  const viaRoutes = await Promise.all(
+    [...routed.values()].map((ways) => tryRouted(ways, trial, signal)),
+  );
+  return [...tried, ...viaRoutes.flat()];
+}
+
+/** Returns the first way through a route that works, or else the reason that the first doesn't. */
+async function tryRouted(
+  ways: readonly TeamCandidate[],
+  { probe, openLink }: Trial,
+  signal: AbortSignal,
+): Promise<readonly (Chosen | Failing)[]> {
+  using link = openLink();
+  const failures: Failing[] = [];
+  for (const way of ways) {
+    const { destination, team, settings, request } = way;
+    const why =
+      (await findUnreachable(link, request, probe.deadlineMs, signal)) ??
+      (await findUnsteady(link, way, team.deadlineMs ?? probe.deadlineMs, signal));
+    if (why === null) return [{ destination, settings }];
+    failures.push({ subject: destination.subject, why });
+  }
+  return failures.slice(0, 1);
 }
 
 /** Waits with bare connections, which change nothing, until the network lets the new pod through. */
@@ -113,8 +146,8 @@ async function tryCandidate(
   { probe, openLink }: Trial,
   signal: AbortSignal,
 ): Promise<(Chosen & { readonly isPublic: boolean }) | Failing> {
-  const { destination, team, request } = candidate;
-  const { subject, settings } = destination;
+  const { destination, team, settings, request } = candidate;
+  const { subject } = destination;
   const { deadlineMs = probe.deadlineMs } = team;
   using link = openLink();
   const why =

@@ -41,7 +41,7 @@ import type { Adapters } from "../adapters.ts";
 import type { GuardFinding } from "../guards/finding.ts";
 import { refuse } from "../guards/guards.ts";
 import { missingPermissions } from "../guards/permissions.ts";
-import { describeTeamRequests, refuseWrites } from "./team-requests.ts";
+import { describeTeamRequests, limitRoutedRequests, refuseWrites } from "./team-requests.ts";
 
 /** Added to the longest fault, during which the API may be down. */
 const SILENCE_MS = 120_000;
@@ -234,7 +234,9 @@ function refuseFailing(
     failing
       .filter(({ subject }) => some.some((each) => each.subject === subject))
       .map(({ why }) => why);
-  const ofTeam = listReasons(asked.filter(({ settings }) => settings.team !== undefined));
+  const ofTeam = listReasons(
+    asked.filter(({ settings, route }) => settings.team !== undefined && route === undefined),
+  );
   const reasons = ofTeam.length > 0 ? ofTeam : listReasons(needed);
   if (reasons.length > 0 && (ofTeam.length > 0 || mustAllWork || !working.some(isLimited)))
     throw createError(
@@ -302,7 +304,7 @@ async function readProbePlan(
   return {
     ...destinations,
     // A front page may be costly, so on production the team has to name it.
-    asked: destinations.asked.map((each) =>
+    asked: limitRoutedRequests(destinations.asked, target).map((each) =>
       target.environment === "production" ? { ...each, frontPage: undefined } : each,
     ),
     ...(await choosePlaces(kube, { ...params, zones }, plan, signal)),

@@ -24,6 +24,19 @@ export function refuseWrites(
   );
 }
 
+/**
+ * Sends listed requests through routes only on a disposable cluster. Firedrill infers a route's
+ * controller, and real credentials must reach only the Service that the team named.
+ */
+export function limitRoutedRequests(
+  asked: readonly Destination[],
+  { environment }: Pick<Target, "environment">,
+): readonly Destination[] {
+  return environment === "disposable"
+    ? asked
+    : asked.filter(({ settings, route }) => settings.team === undefined || route === undefined);
+}
+
 /** Describes each login and listed request, without its query, headers or body. */
 export function describeTeamRequests(
   { id }: ProbeSpec,

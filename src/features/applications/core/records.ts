@@ -148,6 +148,7 @@ export type CauseId =
   | "service-switched"
   | "port-removed"
   | "workload-removed"
+  | "route-changed"
   | "route-controller"
   | "no-volume"
   | "no-persistence"

@@ -31,6 +31,14 @@ export interface ClosedPort {
   readonly atMs: number;
 }
 
+/** An Ingress or HTTPRoute whose rules a release changed or removed. */
+export interface RouteChange {
+  /** "Ingress shop/web" */
+  readonly route: string;
+  /** The paths that matched as a prefix, and now match only themselves. */
+  readonly narrowed: readonly string[];
+}
+
 /** A workload with data of its own, whose pods a release replaced. */
 export interface RestartedData {
   readonly workload: string;
@@ -54,13 +62,15 @@ export interface ReleaseCompared {
   /** Ports that a Service no longer has, also because it is gone. */
   readonly closed?: readonly ClosedPort[];
   /** Absent up to 0.6. */
+  readonly routes?: readonly RouteChange[];
+  /** Absent up to 0.6. */
   readonly restarted?: readonly RestartedData[];
   /** The cluster could not be read, so the empty lists show nothing. */
   readonly isUnread?: true;
 }
 
-/** The claims and Secrets that an upgrade (to "new") or a rollback (to "old") changed. */
-export interface ReleaseChanges extends Pick<ReleaseCompared, "claims" | "secrets"> {
+/** The claims, Secrets and routes that an upgrade (to "new") or a rollback (to "old") changed. */
+export interface ReleaseChanges extends Pick<ReleaseCompared, "claims" | "secrets" | "routes"> {
   readonly to: "new" | "old";
 }
 

@@ -21,7 +21,7 @@ export interface Choice {
    * A workload is not tested without its `main` requests. A run is refused without those that the
    * team `listed`. The others change no exit code.
    */
-  readonly kind: "main" | "listed" | "route" | "extra";
+  readonly kind: "main" | "listed" | "listed-route" | "route" | "extra";
   readonly request: Destination | Message;
   /** The team named its page. */
   readonly isNamed?: boolean;

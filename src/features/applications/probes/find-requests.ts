@@ -78,6 +78,7 @@ export async function findRequests(
     ...listTeamChoices(
       matchWorkloads(listed, names).filter(({ workload }) => roleOf(workload) !== "left-out"),
       reachable,
+      rules,
       params,
     ),
   ];

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { TeamRequest } from "../../../core/application/team-requests.ts";
 import { serviceParams } from "../../../probes/kinds/service.ts";
 import type { Backend } from "./backends.ts";
+import type { Rule } from "./routes/rule.ts";
 import { listTeamChoices, matchWorkloads } from "./team-choices.ts";
 
 const GET: TeamRequest = { method: "GET", path: "/a", isWrite: false, everyMs: 200 };
@@ -22,12 +23,15 @@ function backend(name: string, spec = {}): Backend {
   };
 }
 
-function choose(requests: readonly TeamRequest[], spec = {}) {
+function choose(requests: readonly TeamRequest[], spec = {}, rules: readonly Rule[] = []) {
   const login = { method: "POST", path: "/login", service: "auth" } as const;
   const backends = [backend("auth"), backend("web", spec)];
-  return listTeamChoices([{ workload: "shop/web", login, requests }], backends, params).flatMap(
-    ({ request }) => ("subject" in request ? request : []),
-  );
+  return listTeamChoices(
+    [{ workload: "shop/web", login, requests }],
+    backends,
+    rules,
+    params,
+  ).flatMap(({ request }) => ("subject" in request ? request : []));
 }
 
 test("requests go to the workload's HTTP port, and its login may go to another workload", () => {
@@ -60,4 +64,36 @@ test("a name must not send a password to a namesake in another namespace", () =>
 test("a more exact entry without requests doesn't hide them", () => {
   const settings = { web: { requests: [GET] }, "shop/web": {} };
   expect(matchWorkloads(settings, ["shop/web"])[0]?.requests).toEqual([GET]);
+});
+
+function route(fields: Partial<Rule>): Rule {
+  const { service, pods } = backend("traefik");
+  const controller = { workload: "shop/traefik", service, pods };
+  return {
+    route: "Ingress shop/web",
+    controllerPorts: [{ controller, port: { port: 80 }, scheme: "http" }],
+    hasRateLimit: false,
+    host: "shop.test",
+    path: "/",
+    match: "prefix",
+    backends: [{ service: "shop/web", port: 80 }],
+    ...fields,
+  };
+}
+
+test.each<[Partial<TeamRequest>, Partial<Rule>, string | null]>([
+  [{}, {}, "/a"],
+  [{ path: "/a?b=c" }, { path: "/shop", rewrite: "/" }, "/shop/a?b=c"],
+  [{}, { path: "/other" }, null],
+  [{}, { backends: [{ service: "shop/web", port: 81 }] }, null],
+  [{ method: "POST", isWrite: true }, {}, null],
+  [{ status: 404 }, {}, null],
+])("a request with %j and a route with %j enters at %s", (fields, rule, path) => {
+  const [, ...routed] = choose([{ ...GET, ...fields }], {}, [route(rule)]);
+  const expected = {
+    subject: "Ingress shop/web to shop/web (GET /a)",
+    settings: { url: `http://traefik.shop.svc:80${path}`, host: "shop.test" },
+    route: { name: "Ingress shop/web", controller: "shop/traefik" },
+  };
+  expect(routed).toMatchObject(path === null ? [] : [expected]);
 });

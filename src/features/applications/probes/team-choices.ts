@@ -1,5 +1,6 @@
-// Turns the requests that a suite lists for its workloads into a probe's destinations. They go
-// straight to a Service and never through a route, because a proxy may send a request twice.
+// Turns the requests that a suite lists for its workloads into a probe's destinations. Each goes
+// straight to a Service, and a read also through the routes to it. A write never takes a route,
+// because a proxy may send a request twice.
 
 import { listServingPorts } from "../../../core/application/client-services.ts";
 import { findScheme, type Port, tcpPorts } from "../../../core/application/ports.ts";
@@ -21,9 +22,12 @@ import { say } from "../../../text/say.ts";
 import type { Backend } from "./backends.ts";
 import type { Choice } from "./choices.ts";
 import { findProtocol } from "./protocols.ts";
+import { findEntrances } from "./routes/route-requests.ts";
+import type { Rule } from "./routes/rule.ts";
 
 /** One pod sends them all, beside the usual requests. */
 const MAX_REQUESTS = 40;
+const MAX_ROUTES = 2;
 /** Checking a password is slow on purpose. */
 const LOGIN_WITHIN_MS = 10_000;
 
@@ -34,6 +38,14 @@ interface Listed extends TeamRequests {
 interface Endpoint {
   readonly backend: Backend;
   readonly port: Port;
+}
+
+interface DirectRequest {
+  readonly request: TeamRequest;
+  readonly endpoint: Endpoint;
+  readonly settings: RequestSettings;
+  /** "(GET /orders)" */
+  readonly suffix: string;
 }
 
 /** Finds the workload of each entry with requests. Throws if there is none, or more than one. */
@@ -71,16 +83,17 @@ function namespaceOf(name: string): string {
   return name.split("/")[0] ?? "";
 }
 
-/** Returns one choice for each listed request. Throws if a request has no Service to go to. */
+/** Returns the choices for each listed request. Throws if a request has no Service to go to. */
 export function listTeamChoices(
   listed: readonly Listed[],
   backends: readonly Backend[],
+  rules: readonly Rule[],
   params: ServiceParams,
 ): readonly Choice[] {
   const seen: string[] = [];
   const choices = listed.flatMap(({ workload, login, requests = [] }) => {
     const own = backends.filter(({ workloads }) => workloads.includes(workload));
-    return requests.map((request): Choice => {
+    return requests.flatMap((request): readonly Choice[] => {
       const endpoint = findEndpoint(workload, request, own);
       const { backend } = endpoint;
       const loginSettings = login && toLoginSettings(workload, login, backends, params);
@@ -89,23 +102,59 @@ export function listTeamChoices(
       const label = `${request.method} ${new URL(settings.url).pathname}`;
       seen.push(`${backend.name} ${label}`);
       const count = seen.filter((each) => each === seen.at(-1)).length;
-      const subject = `${backend.name} (${label}${count > 1 ? ` #${count}` : ""})`;
+      const suffix = `(${label}${count > 1 ? ` #${count}` : ""})`;
+      const subject = `${backend.name} ${suffix}`;
       const { workloads, service } = backend;
-      return {
+      const direct: Choice = {
         subject,
         backend,
         kind: "listed",
         isNamed: (request.status ?? 0) < 400,
         request: { subject, settings, workloads, isZonal: prefersOwnZone(service) },
       };
+      return [direct, ...listRoutedChoices({ request, endpoint, settings, suffix }, rules)];
     });
   });
-  if (choices.length <= MAX_REQUESTS) return choices;
+  if (seen.length <= MAX_REQUESTS) return choices;
   throw createError(
     "GUARD_REFUSED",
-    say`the suite lists ${choices.length} requests, but one run sends at most ${MAX_REQUESTS}`,
+    say`the suite lists ${seen.length} requests, but one run sends at most ${MAX_REQUESTS}`,
     say`split them over several suites`,
   );
+}
+
+/**
+ * Sends a read through each route that passes it on, since a route may break for one page and not
+ * for another. Only a success shows that the backend answered, and not the controller.
+ */
+function listRoutedChoices(
+  { request, endpoint: { backend, port }, settings, suffix }: DirectRequest,
+  rules: readonly Rule[],
+): readonly Choice[] {
+  const { isWrite, status = 200, redirectsTo, path } = request;
+  if (isWrite || status >= 300 || redirectsTo !== undefined) return [];
+  const leading = rules.filter(({ backends }) =>
+    backends.some(({ service }) => service === backend.name),
+  );
+  return [...Map.groupBy(leading, ({ route }) => route).values()]
+    .flatMap((own) => findEntrances({ backend, own }, port, path, rules) ?? [])
+    .slice(0, MAX_ROUTES)
+    .map(({ route, entrances }): Choice => {
+      const subject = `${route.name} to ${backend.name} ${suffix}`;
+      const [first = settings, ...fallbacks] = entrances.map(({ url, host, headers }) => ({
+        ...settings,
+        url,
+        host: host ?? settings.host,
+        headers: { ...settings.headers, ...headers },
+      }));
+      const { workloads } = backend;
+      return {
+        subject,
+        backend,
+        kind: "listed-route",
+        request: { subject, settings: first, fallbacks, workloads, route },
+      };
+    });
 }
 
 /** Finds the Service and port that a request names, or else the workload's first for HTTP. */

@@ -1,4 +1,4 @@
-// The report's section that warns of claims and Secrets that an upgrade or rollback changed.
+// The report's section that warns of claims, Secrets and routes that an upgrade or rollback changed.
 import type { RunRecord } from "../../../core/records/record.ts";
 import { joinSentences } from "../../../measure/fold/words.ts";
 import { list, type Section } from "../../../report/document/model.ts";
@@ -12,7 +12,7 @@ export function releaseChangesPart(records: readonly RunRecord[]): Section | nul
   if (lines.length === 0) return null;
   return {
     id: "release-changes",
-    title: say`Claims and Secrets that changed`,
+    title: say`Claims, Secrets and routes that changed`,
     summary: String(lines.length),
     isOpen: true,
     body: [list(lines)],

@@ -14,6 +14,7 @@ import type { Failure } from "../causes/failure.ts";
 import { hasTimeToDrain } from "../causes/handover.ts";
 import { beganInOutage } from "../causes/other-workloads.ts";
 import { LAG_MS, splitByPod } from "../causes/pod-events.ts";
+import { findChangedRoute } from "./changed-route.ts";
 import {
   describeFailedRollback,
   findBreakingJob,
@@ -111,6 +112,11 @@ function explainStep(
   step: ReleaseStep,
   explainRestart: Explain,
 ): readonly Cause[] {
+  const route = findChangedRoute(
+    failure.requests.filter((request) => endsStep(request, step)),
+    step,
+  );
+  if (route !== null) return [route];
   const crashes = explainCrashes(failure);
   const lasting = explainLasting(failure, step, crashes);
   const onset =

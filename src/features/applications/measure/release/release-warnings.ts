@@ -5,7 +5,12 @@ import type { Draft } from "../../../../measure/findings/draft.ts";
 import type { Collected } from "../../../../measure/fold/collect.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { say, type Text } from "../../../../text/say.ts";
-import type { ClaimChange, ReleaseChanges, SecretChange } from "../../core/release-records.ts";
+import type {
+  ClaimChange,
+  ReleaseChanges,
+  RouteChange,
+  SecretChange,
+} from "../../core/release-records.ts";
 import { listReleaseSteps, listRetiredProbes } from "./release-steps.ts";
 
 interface Warning {
@@ -15,18 +20,21 @@ interface Warning {
   readonly advice: Text;
 }
 
-/** Lists the claims and Secrets that each step changed, for the record. */
+/** Lists the claims, Secrets and routes that each step changed, for the record. */
 export function listReleaseChanges(collected: Collected): readonly ReleaseChanges[] {
-  return listReleaseSteps(collected).flatMap(({ to, compared }) =>
-    compared === undefined ? [] : [{ to, claims: compared.claims, secrets: compared.secrets }],
-  );
+  return listReleaseSteps(collected).flatMap(({ to, compared }) => {
+    if (compared === undefined) return [];
+    const { claims, secrets, routes = [] } = compared;
+    return [{ to, claims, secrets, ...(routes.length > 0 && { routes }) }];
+  });
 }
 
-/** Describes each changed claim and Secret, with advice. */
+/** Describes each changed claim and Secret and each narrowed route, with advice. */
 export function listWarnings(changes: readonly ReleaseChanges[]): readonly Warning[] {
   return [
     ...changes.flatMap(({ claims }) => claims.map(describeClaim)),
     ...changes.flatMap(({ secrets }) => secrets.map(describeSecret)),
+    ...changes.flatMap(({ routes = [] }) => routes.flatMap(describeNarrowing)),
   ];
 }
 
@@ -92,4 +100,17 @@ function describeSecret({ secret, keys }: SecretChange): Warning {
     what: say`Secret ${secret} has a new value for ${abbreviateList(keys, 20)}.`,
     advice: say`Unless you meant to change ${secret}, keep its value across releases, for example with Helm's lookup.`,
   };
+}
+
+function describeNarrowing({ route, narrowed }: RouteChange): readonly Warning[] {
+  if (narrowed.length === 0) return [];
+  const paths = abbreviateList(narrowed);
+  return [
+    {
+      subject: route,
+      figure: say`no pages below ${paths}`,
+      what: say`${route} now matches only ${paths} itself, and no longer the pages below it.`,
+      advice: say`Unless you meant that, match ${paths} as a prefix again in ${route}.`,
+    },
+  ];
 }

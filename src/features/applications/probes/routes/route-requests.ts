@@ -1,11 +1,14 @@
 // Chooses the requests that enter through an Ingress or Gateway controller: one that reaches a
 // backend, and one that tests the controller itself.
+
 import {
   findContainer,
   findHttpCheck,
+  type Port,
   targetNumber,
   tcpPorts,
 } from "../../../../core/application/ports.ts";
+import type { Route } from "../../../../core/records/customers.ts";
 import type { ServiceParams } from "../../../../probes/kinds/service.ts";
 import type { RequestSettings } from "../../../../probes/request/fields.ts";
 import { address, type Destination } from "../../../../probes/service/requests.ts";
@@ -24,12 +27,17 @@ import {
 
 /** The most requests to try for one route before the fault. The first that works is kept. */
 const MAX_CANDIDATES = 12;
+/** Fewer for a request that the team listed, since each may carry its credentials. */
+const MAX_ENTRANCES = 4;
 /**
  * The only status that counts as the backend's answer. A redirect, a 401 or a 404 may be the
  * controller's own, and outlast every pod behind it.
  */
 const BACKEND_STATUS = 200;
 const NO_ROUTE = { host: "firedrill.invalid", status: 404 } as const;
+
+/** What a request needs to match a rule at its controller. */
+type Entrance = Pick<RequestSettings, "url" | "host" | "headers">;
 
 export interface RoutedBackend {
   readonly subject: string;
@@ -85,6 +93,35 @@ export function chooseRouteRequest(
     findObjection(first, backend) ??
     say`no known page matches it; name one with --set paths=${backend.name}=/PAGE`
   );
+}
+
+/**
+ * Lists the addresses at which users reach a page of this port through one route, the likeliest
+ * first. Null if the route doesn't pass that page on.
+ */
+export function findEntrances(
+  { backend, own }: Omit<RoutedBackend, "subject">,
+  port: Port,
+  page: string,
+  all: readonly Rule[],
+): { readonly route: Route; readonly entrances: readonly Entrance[] } | null {
+  const usable = own.filter(
+    (rule) => findObjection(rule, backend) === undefined && findPort(rule, backend) === port,
+  );
+  const [first] = usable;
+  const controller = first?.controllerPorts[0]?.controller.workload;
+  if (first === undefined || controller === undefined) return null;
+  const entrances = usable.flatMap((rule) =>
+    rule.controllerPorts
+      .filter((controllerPort) => controllerPort.controller.workload === controller)
+      .flatMap((controllerPort) =>
+        [...new Set(listPublicPaths(rule, page).toReversed())]
+          .filter((path) => reachesBackend(rule, controllerPort, path, all))
+          .map((path) => toEntrance(rule, controllerPort, path)),
+      ),
+  );
+  if (entrances.length === 0) return null;
+  return { route: { name: first.route, controller }, entrances: entrances.slice(0, MAX_ENTRANCES) };
 }
 
 function findPort({ backends }: Rule, { name, service }: Backend) {
@@ -158,19 +195,27 @@ function toOrigin({ scheme, controller, port }: ControllerPort): string {
   return `${scheme}://${address(controller.service, port, controller.pods)}`;
 }
 
+function toEntrance(rule: Rule, controllerPort: ControllerPort, path: string): Entrance {
+  const url = new URL(toOrigin(controllerPort) + path);
+  for (const [name, value] of Object.entries(rule.query ?? {})) url.searchParams.set(name, value);
+  return {
+    url: toOrigin(controllerPort) + url.pathname + url.search,
+    host: rule.host?.replace("*", "firedrill"),
+    headers: rule.headers ?? {},
+  };
+}
+
 function toRuleRequest(
   rule: Rule,
   controllerPort: ControllerPort,
   path: string,
   params: ServiceParams,
 ): RequestSettings {
-  const url = new URL(toOrigin(controllerPort) + path);
-  for (const [name, value] of Object.entries(rule.query ?? {})) url.searchParams.set(name, value);
+  const entrance = toEntrance(rule, controllerPort, path);
   return {
     ...params,
-    url: toOrigin(controllerPort) + url.pathname + url.search,
-    host: rule.host?.replace("*", "firedrill"),
-    headers: { ...params.headers, ...rule.headers },
+    ...entrance,
+    headers: { ...params.headers, ...entrance.headers },
     status: BACKEND_STATUS,
     // A test cluster rarely has the real certificate.
     insecure: params.ca === undefined,

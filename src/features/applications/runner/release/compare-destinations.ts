@@ -7,7 +7,7 @@ import { objectName, type Service } from "../../../../core/kube/objects.ts";
 import { address } from "../../../../probes/service/requests.ts";
 import type { WorkingProbe } from "../../../../probes/service/working-probe.ts";
 import type { ClosedPort } from "../../core/release-records.ts";
-import { matchesPath } from "../../probes/routes/rule.ts";
+import { matchesPath, type Rule } from "../../probes/routes/rule.ts";
 import type { Snapshot } from "./read-snapshot.ts";
 
 const RESOURCES = {
@@ -67,6 +67,8 @@ export function findWithdrawn(
   const { route, workloads = [] } = placed;
   if (
     route !== undefined &&
+    // The team says that a listed request works on both releases, so users must still reach it.
+    !(placed.isListed === true && isStillRouted(route.name, before, after)) &&
     !keepsRule(route.name, url.pathname, spec.params["host"], before, after)
   )
     return route.name;
@@ -101,6 +103,14 @@ function offersPort(snapshot: Snapshot, name: string, { hostname, port, protocol
     return true;
   const asked = `${hostname}:${port || (protocol === "https:" ? 443 : 80)}`;
   return (service.spec?.ports ?? []).some((each) => address(service, each, pods) === asked);
+}
+
+/** Whether any route still leads to one of the Services that this route led to. */
+function isStillRouted(route: string, before: Snapshot, after: Snapshot): boolean {
+  const listBackends = (rules: readonly Rule[]): ReadonlySet<string> =>
+    new Set(rules.flatMap(({ backends }) => backends.map(({ service }) => service)));
+  const old = listBackends(before.rules.filter((rule) => rule.route === route));
+  return !old.isDisjointFrom(listBackends(after.rules));
 }
 
 /** Whether a rule still serves the page, even in a route of another name or written another way. */

@@ -17,6 +17,7 @@ import {
   listSwitchedServices,
   watchDestinations,
 } from "./compare-destinations.ts";
+import { compareRoutes } from "./compare-routes.ts";
 import { compareSecrets } from "./compare-secrets.ts";
 import { isAbsent, readSnapshot, type Snapshot } from "./read-snapshot.ts";
 
@@ -142,6 +143,7 @@ function recordChanges(
       secrets: compareSecrets(before, after),
       running: running.filter(({ pods }) => pods.length > 0),
       absent: [...followed.watched].filter((name) => isAbsent(after, name)),
+      routes: compareRoutes(before.rules, after.rules),
       closed: listClosedPorts(before, after, changedAtMs),
       switched: listSwitchedServices(before, after).flatMap((service) => {
         const atMs = changedAtMs.get(`Service ${service}`);
