@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { parseAllowedHost } from "../../../../../core/application/allowed-host.ts";
 import {
   isOutsideName,
+  isServiceName,
   readBlockedNames,
   writeAddressRules,
   writeCorefile,
@@ -63,4 +64,14 @@ test("a blocked name is listed once, without the machine's search domains", () =
 test("a Service that doesn't exist is not an outside host", () => {
   const names = ["db", "db.shop.svc", "db.shop.svc.cluster.local.corp.test", "pay.example.test"];
   expect(names.filter(isOutsideName)).toEqual(["pay.example.test"]);
+});
+
+test("the names of a Service and of its absent pod are not blocked calls", () => {
+  const services = [
+    { metadata: { name: "peers", namespace: "shop" }, spec: { clusterIP: "None" } },
+    { metadata: { name: "app", namespace: "shop" }, spec: { clusterIP: "10.96.0.7" } },
+  ];
+  const own = ["peers", "app.shop", "db-0.peers", "db-1.peers.shop", "db-0.peers.shop.svc.a.test"];
+  const others = ["cache", "pay.app", "pay-1.app", "pay.peers", "app.test", "db-0.peers.test"];
+  expect([...own, ...others].filter((name) => isServiceName(name, services))).toEqual(own);
 });

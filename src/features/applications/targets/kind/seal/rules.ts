@@ -2,6 +2,7 @@
 
 import { isIPv4 } from "node:net";
 import type { AllowedHost } from "../../../../../core/application/allowed-host.ts";
+import type { Service } from "../../../../../core/kube/objects.ts";
 
 export interface ResolvedHost extends AllowedHost {
   readonly addresses: readonly string[];
@@ -107,4 +108,18 @@ export function readBlockedNames(log: string): readonly string[] {
 /** Whether a name is an outside host's. The lookup of a Service that doesn't exist is logged too. */
 export function isOutsideName(name: string): boolean {
   return name.includes(".") && !/\.svc(?:\.|$)/.test(name);
+}
+
+/**
+ * Whether a name is that of one of these Services, or of a StatefulSet's pod behind a headless one.
+ * While such a pod is away, a resolver goes on to try its name outside the cluster's domain.
+ */
+export function isServiceName(name: string, services: readonly Service[]): boolean {
+  const short = name.replace(/\.svc(?:\..*)?$/, "");
+  const afterPod = /^[^.]+-\d+\.(.+)$/.exec(short)?.[1];
+  return services.some(({ metadata, spec }) =>
+    [metadata.name, `${metadata.name}.${metadata.namespace}`].some(
+      (own) => own === short || (own === afterPod && spec?.clusterIP === "None"),
+    ),
+  );
 }

@@ -7,7 +7,7 @@ import {
 } from "../../../../../core/application/allowed-host.ts";
 import { createError, type FiredrillError } from "../../../../../core/errors.ts";
 import type { KubeClient } from "../../../../../core/kube/client.ts";
-import type { KubeObject, Pod, Workload } from "../../../../../core/kube/objects.ts";
+import type { KubeObject, Pod, Service, Workload } from "../../../../../core/kube/objects.ts";
 import { isPodRunning } from "../../../../../core/kube/pod-status.ts";
 import { pollReads, retryRead } from "../../../../../core/patient-read.ts";
 import { docker } from "../../../../../nodes/access/docker/command.ts";
@@ -23,6 +23,7 @@ import { setUpError } from "../../../deploy/problems.ts";
 import { type Listener, startListener } from "./listener.ts";
 import {
   isOutsideName,
+  isServiceName,
   type ResolvedHost,
   readBlockedNames,
   writeAddressRules,
@@ -225,7 +226,7 @@ export async function listBlocked(
     ),
   ]);
   const names = readBlockedNames(logs.map((log) => log?.body).join("\n"));
-  return [...new Set([...names, ...readCalls(addresses)])];
+  return [...new Set([...(await dropServiceNames(names, kube, signal)), ...readCalls(addresses)])];
 }
 
 /**
@@ -256,8 +257,21 @@ export async function watchBlocked(
       nodes.map((node) => call(node, ["print_blocked", "recent"], signal)),
     );
     const names = readBlockedNames(logs.join("\n")).filter(isOutsideName);
-    return [...new Set([...names, ...readCalls(addresses)])];
+    return [
+      ...new Set([...(await dropServiceNames(names, kube, signal)), ...readCalls(addresses)]),
+    ];
   };
+}
+
+/** Leaves out the cluster's own names. It keeps all names if the Services can't be read. */
+async function dropServiceNames(
+  names: readonly string[],
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  if (names.length === 0) return names;
+  const services = await orUnknown(kube.list<Service>("services", {}, signal));
+  return names.filter((name) => !isServiceName(name, services?.items ?? []));
 }
 
 /** Docker's own resolver is blocked too, when it asks its upstream servers for a stopped node. */
