@@ -40,6 +40,20 @@ export interface RestartedData {
   readonly keptVolume: boolean;
 }
 
+/** What a release changed in a workload's pods. It holds names, and no value. */
+export interface WorkloadEdit {
+  readonly workload: string;
+  readonly hasNewImage: boolean;
+  /** Its command or its arguments. */
+  readonly hasNewCommand: boolean;
+  /** The variables that were added, changed or removed. */
+  readonly variables: readonly string[];
+  /** Those that it reads, and that are new or have other content. */
+  readonly configMaps: readonly string[];
+  /** The paths at which a volume was added, changed or removed. */
+  readonly mounts: readonly string[];
+}
+
 /** The differences in the cluster after a `release.change` operation has ended. */
 export interface ReleaseCompared {
   readonly step: string;
@@ -55,6 +69,8 @@ export interface ReleaseCompared {
   readonly closed?: readonly ClosedPort[];
   /** Absent up to 0.6. */
   readonly restarted?: readonly RestartedData[];
+  /** Absent up to 0.6. */
+  readonly edited?: readonly WorkloadEdit[];
   /** The cluster could not be read, so the empty lists show nothing. */
   readonly isUnread?: true;
 }

@@ -17,6 +17,7 @@ import {
   listSwitchedServices,
   watchDestinations,
 } from "./compare-destinations.ts";
+import { listEdits } from "./compare-pods.ts";
 import { compareSecrets } from "./compare-secrets.ts";
 import { isAbsent, readSnapshot, type Snapshot } from "./read-snapshot.ts";
 
@@ -140,6 +141,7 @@ function recordChanges(
       claims,
       restarted: listRestartedData(before, after, claims),
       secrets: compareSecrets(before, after),
+      edited: listEdits(before, after),
       running: running.filter(({ pods }) => pods.length > 0),
       absent: [...followed.watched].filter((name) => isAbsent(after, name)),
       closed: listClosedPorts(before, after, changedAtMs),

@@ -32,6 +32,11 @@ interface Secret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>;
 }
 
+interface ConfigMap extends KubeObject {
+  readonly data?: Readonly<Record<string, string>>;
+  readonly binaryData?: Readonly<Record<string, string>>;
+}
+
 export interface RunningWorkload {
   /** Its name and settings. */
   readonly traits: WorkloadTraits;
@@ -47,6 +52,7 @@ export interface Snapshot {
   readonly wanted: ReadonlyMap<string, number>;
   readonly claims: ReadonlyMap<string, Claim>;
   readonly secrets: ReadonlyMap<string, Secret>;
+  readonly configMaps: ReadonlyMap<string, ConfigMap>;
   readonly services: ReadonlyMap<string, Service>;
   readonly rules: readonly Rule[];
 }
@@ -69,17 +75,27 @@ export async function readSnapshot(
     const lasting = items.filter((object) => !isBeingDeleted(object));
     return new Map(lasting.map((each) => [objectName(each), each]));
   };
-  const [deployed, controllers, pods, autoscalers, claims, secrets, services, { rules }] =
-    await Promise.all([
-      retryRead(() => listDeployedWorkloads(kube, signal), signal),
-      retryRead(() => listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal), signal),
-      read<Pod>("pods"),
-      read<Autoscaler>("horizontalpodautoscalers"),
-      read<Claim>("persistentvolumeclaims"),
-      read<Secret>("secrets"),
-      read<Service>("services"),
-      readRules(kube, signal),
-    ]);
+  const [
+    deployed,
+    controllers,
+    pods,
+    autoscalers,
+    claims,
+    secrets,
+    configMaps,
+    services,
+    { rules },
+  ] = await Promise.all([
+    retryRead(() => listDeployedWorkloads(kube, signal), signal),
+    retryRead(() => listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal), signal),
+    read<Pod>("pods"),
+    read<Autoscaler>("horizontalpodautoscalers"),
+    read<Claim>("persistentvolumeclaims"),
+    read<Secret>("secrets"),
+    read<ConfigMap>("configmaps"),
+    read<Service>("services"),
+    readRules(kube, signal),
+  ]);
   const wanted = new Map(
     controllers.map(({ object }) => [objectName(object), object.spec?.replicas ?? 1]),
   );
@@ -108,7 +124,7 @@ export async function readSnapshot(
       const traits = readTraits(workload, [], [...autoscalers.values()]);
       return [name, { traits, pods: own, claims: [...new Set(mounted)] }];
     });
-  return { workloads: new Map(running), wanted, claims, secrets, services, rules };
+  return { workloads: new Map(running), wanted, claims, secrets, configMaps, services, rules };
 }
 
 function isOfRollout(pod: Pod): boolean {
