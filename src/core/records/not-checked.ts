@@ -7,6 +7,8 @@ import { say, type Text } from "../../text/say.ts";
 export const NOT_CHECKED_KINDS = [
   "data",
   "table",
+  "changed-work",
+  "work",
   "workload",
   "image",
   "stand-in",
@@ -57,6 +59,16 @@ export function listNotChecked(groups: readonly NotChecked[]): readonly Text[] {
   return groups.map((group) => say`Not checked: ${describeGroup(group, group.names.length)}.`);
 }
 
+/** Says how to test the rolled-out workloads that got no request. Null if there are none. */
+export function adviseOnUncheckedWork(all: readonly NotChecked[]): Text | null {
+  const names = groupNotChecked(all)
+    .filter(({ kind }) => kind === "changed-work" || kind === "work")
+    .flatMap((group) => group.names);
+  return names.length === 0
+    ? null
+    : say`To test the work of ${abbreviateList([...new Set(names)])}, let your own check (--set check=COMMAND) start a task and wait for its result.`;
+}
+
 /** Whether this is only the shipped playbooks' probe of the team's application. */
 export function isApplicationGap({ kind, names }: NotChecked): boolean {
   return kind === "probe" && names.every((name) => name === "customers");
@@ -69,6 +81,8 @@ function describeGroup(group: NotChecked, shown: number): Text {
   return {
     data: say`the data of ${list}`,
     table: of === "" ? say`the tables of ${list}` : say`table ${list} in ${of}`,
+    "changed-work": say`the work of ${list}, which got no request and has a changed command or env`,
+    work: say`the work of ${list}, which got no request`,
     workload: say`workload ${list}{@unchecked}`,
     image: say`image ${list}, which no pod uses`,
     "stand-in": say`the real ${list}, for which stand-ins ran`,

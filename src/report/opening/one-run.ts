@@ -2,7 +2,7 @@
 
 import type { Outcome } from "../../core/outcome.ts";
 import { type Finding, findLead, isUrgent, type NextStep } from "../../core/records/finding.ts";
-import { summarizeNotChecked } from "../../core/records/not-checked.ts";
+import { adviseOnUncheckedWork, summarizeNotChecked } from "../../core/records/not-checked.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { joinSentences } from "../../measure/fold/words.ts";
 import { type Reason, reasonParts } from "../../text/advised.ts";
@@ -112,14 +112,15 @@ export function chooseNext(
   notChecked: RunRecord["notChecked"] = [],
 ): NextStep<Text> {
   const known = ranked.find(({ next }) => next !== null)?.next;
-  if (known != null) return known;
+  const onWork = outcome === "passed" ? adviseOnUncheckedWork(notChecked) : null;
+  if (known != null)
+    return onWork === null ? known : { ...known, text: joinSentences(onWork, known.text) };
   if (outcome !== "passed")
     return { text: say`Find the cause in the report, and fix it.`, commands: [] };
-  if (notChecked.length > 0)
-    return {
-      text: say`This pass doesn't cover what is named as not checked. Check that by other means.`,
-      commands: [],
-    };
+  if (notChecked.length > 0) {
+    const text = say`This pass doesn't cover what is named as not checked. Check that by other means.`;
+    return { text: onWork === null ? text : joinSentences(text, onWork), commands: [] };
+  }
   const text = ranked.some(({ kind }) => kind === "caveat")
     ? say`No action is needed for this verdict. Keep the report, with its notes, as evidence.`
     : say`Nothing to fix. Keep the report as evidence.`;

@@ -104,3 +104,14 @@ test.each<[Parameters<typeof released>[1] | null, string | undefined, string[]]>
     );
   },
 );
+
+test("the work of a rolled-out workload without requests is unchecked", () => {
+  const workers = ["a", "b", "c", "kept"].map((name) => watched(name, { probes: [] }));
+  const edited = [
+    { workload: "a", hasNewCommand: true, variables: [] },
+    { workload: "b", hasNewCommand: false, variables: [] },
+  ];
+  const workloads = { replaced: ["web", "a", "b"], added: ["c"] };
+  const events = [watched("web"), ...workers, released(3, { workloads }), compared(5, { edited })];
+  expect(listGaps(events)).toEqual(["changed-work a", "work b", "work c"]);
+});

@@ -25,6 +25,7 @@ export function assessGaps(collected: Collected): Opinion {
     methodCheckers: { "new pods": () => checkNewPods(collected) },
     notChecked: [
       { kind: "data", names: listUncheckedData(collected) },
+      ...listUncheckedWork(collected),
       { kind: "workload", names: unasked.map(({ traits }) => traits.name) },
       { kind: "image", names: listUnusedImages(collected) },
       ...listSurroundings(collected),
@@ -92,6 +93,25 @@ function listUncheckedData(collected: Collected): readonly string[] {
 
 function accountsFor({ kind, workload, formerly }: StoreChecked, name: string): boolean {
   return ["counted", "cache", "added"].includes(kind) && [workload, formerly].includes(name);
+}
+
+/** Names the workloads that a release rolled out and no request reached, such as a queue's worker. */
+function listUncheckedWork(collected: Collected): readonly NotChecked[] {
+  const steps = listReleaseSteps(collected).filter(({ status }) => status === "done");
+  const rolledOut = new Set(
+    steps.flatMap(({ workloads }) => [...workloads.replaced, ...workloads.added]),
+  );
+  const changed = new Set(
+    steps
+      .flatMap(({ compared }) => compared?.edited ?? [])
+      .filter(({ hasNewCommand, variables }) => hasNewCommand || variables.length > 0)
+      .map(({ workload }) => workload),
+  );
+  return listWatched(collected)
+    .filter(({ probes, role, unasked }) => probes.length === 0 && role !== "left-out" && !unasked)
+    .map(({ traits }) => traits.name)
+    .filter((name) => rolledOut.has(name))
+    .map((name) => ({ kind: changed.has(name) ? "changed-work" : "work", names: [name] }));
 }
 
 /** Names the images that no pod ran, unless a parameter names them, as for the probing pod. */
