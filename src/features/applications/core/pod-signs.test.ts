@@ -97,3 +97,31 @@ test("a pod that can't be deployed gets the setting that cures it, if there is o
   expect(advise(pod(container, { exitCode: 137 }), [kill])).toContain("add a startupProbe");
   expect(advise(pod(container, { exitCode: 1 }), [])).toBe("");
 });
+
+const NO_MOUNT = 'MountVolume.SetUp failed for volume "v" : secret "hook" not found';
+
+test.each([
+  ["PodInitializing", "", { kind: "Secret", name: "hook" }],
+  [
+    "CreateContainerConfigError",
+    'configmap "flags" not found',
+    { kind: "ConfigMap", name: "flags" },
+  ],
+  [
+    "CreateContainerConfigError",
+    "couldn't find key url in Secret shop/db",
+    { kind: "Secret", name: "db", key: "url" },
+  ],
+  ["ImagePullBackOff", "", undefined],
+  ["CrashLoopBackOff", "", undefined],
+])("after a failed mount, a pod that waits with %s (%s) lacks %j", (reason, message, missing) => {
+  const status = {
+    name: "app",
+    ready: false,
+    restartCount: 0,
+    state: { waiting: { reason, message } },
+  };
+  const waiting = { ...pod({}), status: { containerStatuses: [status] } };
+  const events = [{ ...event(NO_MOUNT), reason: "FailedMount" }];
+  expect(readPodSigns(waiting, events).missing).toEqual(missing);
+});

@@ -24,6 +24,14 @@ export type LogSign =
   /** The container lacks this variable, or the variable names a host that doesn't exist. */
   | { readonly kind: "unset" | "unknown-host"; readonly variable: string };
 
+/** A Secret or ConfigMap in the pod's namespace, for whose lack the pod can't start. */
+export interface MissingObject {
+  readonly kind: "Secret" | "ConfigMap";
+  readonly name: string;
+  /** The object exists, but lacks this key. */
+  readonly key?: string;
+}
+
 export interface PodSigns {
   /** The pod's own, which differ from its workload's while a release changes. */
   readonly containers?: readonly ContainerSettings[];
@@ -40,6 +48,7 @@ export interface PodSigns {
   /** The resource that no node had enough of. */
   readonly lacks?: "cpu" | "memory";
   readonly logSign?: LogSign;
+  readonly missing?: MissingObject;
 }
 
 /** The kubelet reports this in a normal event, not in a warning. */
@@ -64,12 +73,40 @@ export function readPodSigns(pod: Pod | null, events: readonly KubeEvent[]): Pod
   );
   const refusal = ordered.findLast(({ reason }) => reason === "FailedScheduling")?.message;
   const lacks = /Insufficient (cpu|memory)/.exec(refusal ?? "")?.[1];
+  const missing = pod && findMissingObject(pod, ordered);
   return {
+    ...(missing && { missing }),
     ...(pod && { containers: readContainerSettings(pod.spec), ...readStop(pod) }),
     ...((killedBy === "liveness" || killedBy === "startup") && { killedBy }),
     ...(killedContainer !== undefined && { killedContainer }),
     ...(failures.size > 0 && { probeFailures: [...failures.values()] }),
     ...((lacks === "cpu" || lacks === "memory") && { lacks }),
+  };
+}
+
+const NO_OBJECT = /\b(?<kind>secret|configmap) "(?<name>[a-z\d.-]+)" not found/;
+const NO_KEY =
+  /couldn't find key (?<key>[\w.-]+) in (?<kind>Secret|ConfigMap) [a-z\d-]+\/(?<name>[a-z\d.-]+)/;
+const AWAITS_VOLUMES: ReadonlySet<string> = new Set(["ContainerCreating", "PodInitializing"]);
+
+/** Finds the object that a pod still waits for. An event may be about one that has come since. */
+function findMissingObject(pod: Pod, events: readonly KubeEvent[]): MissingObject | undefined {
+  const waits = listContainerStatuses(pod).map(({ state }) => state?.waiting);
+  const isUnmounted = waits.every((each) => AWAITS_VOLUMES.has(each?.reason ?? ""));
+  const complaints = [
+    ...waits.filter((each) => each?.reason === "CreateContainerConfigError"),
+    ...events.filter(({ reason }) => isUnmounted && reason === "FailedMount"),
+  ];
+  const { kind, name, key } =
+    complaints
+      .map((each) => each?.message ?? "")
+      .map((message) => (NO_OBJECT.exec(message) ?? NO_KEY.exec(message))?.groups)
+      .findLast((groups) => groups !== undefined) ?? {};
+  if (name === undefined) return undefined;
+  return {
+    kind: kind?.toLowerCase() === "secret" ? "Secret" : "ConfigMap",
+    name,
+    ...(key !== undefined && { key }),
   };
 }
 

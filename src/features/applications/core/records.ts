@@ -7,6 +7,7 @@ import type { WorkloadLimits } from "../../../core/application/workload-settings
 import type { WorkloadTraits } from "../../../core/application/workload-traits.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { FromMessage } from "../../../core/records/recorded.ts";
+import type { ErrorKind } from "./error-kinds.ts";
 import type { PodSigns } from "./pod-signs.ts";
 
 /** A workload that a `service` probe was to ask, recorded before the first sample. */
@@ -108,6 +109,8 @@ export interface PodDiagnosis extends PodSigns {
   readonly podLog: readonly string[];
   /** The most telling first. Absent if no log from before the fault was read. Dropped like `podLog`. */
   readonly podErrors?: readonly NewError[];
+  /** The well-known kind of a new error that it keeps logging. Redacted copies keep this. */
+  readonly errorKind?: ErrorKind;
   readonly container?: string;
   /** The log is from before the container's last restart. */
   readonly isPrevious?: boolean;
@@ -139,9 +142,12 @@ export type CauseId =
   | "out-of-memory"
   | "crash-loop"
   | "never-ready"
+  | "missing-object"
   | "majority-lost"
   | "unschedulable"
   | "migration-breaks-old"
+  | "schema-mismatch"
+  | "new-release-fails"
   | "secret-changed"
   | "session-lost"
   | "no-way-back"

@@ -9,6 +9,7 @@ import { type Draft, WEIGHT } from "../../../measure/findings/draft.ts";
 import { limitText } from "../../../measure/findings/names.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
 import { joinSentences } from "../../../measure/fold/words.ts";
+import { listHarms } from "../../../measure/harms/list.ts";
 import type { ObjectiveJudge, Opinion } from "../../../measure/judges/run-judge.ts";
 import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
 import { asClause, storedEnglish } from "../../../text/layout.ts";
@@ -50,7 +51,8 @@ export function assessWorkloads(
     caveats: workloads.filter(({ accepted }) => accepted !== undefined).map(describeAccepted),
     limitations: untested,
     coversObjective: (objective) =>
-      isReportedByWorkloads(objective, workloads, collected, evidence),
+      isReportedByWorkloads(objective, workloads, collected, evidence) ||
+      isReportedAsLasting(objective, collected, evidence),
     recordFields: () => (workloads.length > 0 ? { workloads: workloads.map(recordWorkload) } : {}),
   };
 }
@@ -91,6 +93,22 @@ function isReportedByWorkloads(
   );
 }
 
+/** Whether a workload missed its `downFor` by an outage that never ended, which has its own row. */
+function isReportedAsLasting(
+  { spec, verdict }: ObjectiveResult<Text>,
+  collected: Collected,
+  evidence: Evidence,
+): boolean {
+  return (
+    verdict === "missed" &&
+    spec.workload !== undefined &&
+    spec.promise.kind === "rto" &&
+    listHarms(collected, evidence).some(
+      ({ lasts, subject }) => lasts === true && spec.probes.includes(subject),
+    )
+  );
+}
+
 /**
  * Reports rollouts whose new pod no node took. These explain a step without an effect, and so
  * outweigh that doubt.
@@ -122,6 +140,7 @@ function listUnplacedDrafts(collected: Collected): readonly Draft[] {
 const BLOCKS_STEP: ReadonlySet<CauseId> = new Set([
   "blocking-budget",
   "never-ready",
+  "missing-object",
   "crash-loop",
   "killed-by-probe",
   "out-of-memory",

@@ -17,6 +17,7 @@ import {
 } from "./causes/failed-requests.ts";
 import type { Course, Failure } from "./causes/failure.ts";
 import { explainHandover } from "./causes/handover.ts";
+import { dropPassingCauses } from "./causes/lasting.ts";
 import { explainLostSession } from "./causes/lost-session.ts";
 import { findManifest } from "./causes/manifest.ts";
 import { listObservations } from "./causes/observations.ts";
@@ -93,14 +94,15 @@ function listCauses(failure: Failure): readonly Cause[] {
     blamed.length > 0 &&
     explained.size >= withoutPod.length &&
     !seen.some(({ id }) => id === "blocking-budget");
-  return [
+  const causes = [
     // A store without its quorum fails its probes too, so this comes first.
     ...explainLostQuorum(own),
     ...(isMainlyOthers ? [...byOthers, ...seen] : [...seen, ...byOthers]),
     ...explainHandover(rest),
     ...session.causes,
     ...routes.causes,
-  ].map((cause) => fitToSettings(cause, failure));
+  ];
+  return dropPassingCauses(causes, failure).map((cause) => fitToSettings(cause, failure));
 }
 
 function readFailure(
@@ -152,6 +154,7 @@ function readFailure(
         type === "workload.settled" && data.workload === name && data.status === "crash-looping",
     ),
     diagnoses,
+    probeErrors: entries.flatMap(({ type, data }) => (type === "probe.error" ? [data] : [])),
     others: entries.flatMap(({ type, data }) =>
       type === "workload.watched" && data.traits.name !== name && data.role !== undefined
         ? [readCourse(data)]

@@ -71,6 +71,15 @@ test.each([
   expect(names).toEqual([`demo/${missed}`]);
 });
 
+test("an outage that never ends has one row, and no limit is offered for it", async () => {
+  const { outcome, screen } = await run("upgrade", "cart: { downFor: 10s }", {
+    habits: {},
+    releases: { new: { replaces: ["cart"], habits: { cart: { needs: "column" } } } },
+  });
+  expect([outcome, screen.match(/Outage: /g)?.length], screen).toEqual(["failed", 1]);
+  expect(screen).not.toContain("downFor");
+});
+
 test("a dependency excuses no failure after its return", async () => {
   const habits = { ...NEEDS_CART, web: { needs: "cart", without: "never-reconnects" } } as const;
   const { outcome, row } = await run("upgrade", LIMITED, { habits });

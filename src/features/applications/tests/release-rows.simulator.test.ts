@@ -154,7 +154,10 @@ test("old pods fail when a Service that they call is removed", async () => {
 
 test("a broken new release is decided quickly, and not blamed on its harmless migration", async () => {
   const run = await release({ hook: migrate, habits: NEEDS_SCHEMA });
-  expect([run.row("web")?.measured, run.causes("web")]).toEqual(["did not recover", []]);
+  expect([run.row("web")?.measured, run.causes("web")]).toEqual([
+    "did not recover",
+    ["new-release-fails"],
+  ]);
   expect(run.record.durationMs).toBeLessThan(60_000);
 });
 
@@ -323,7 +326,7 @@ test("a changed Secret is named in every format, without its value", async () =>
 
 test.each([
   ["password", ["secret-changed"]],
-  ["other", []],
+  ["other", ["new-release-fails"]],
 ])("errors after the key %s changed have the causes %j", async (key, causes) => {
   const run = await release(
     { hook: changeKey(key), habits: { web: { needs: "login" } } },
@@ -356,4 +359,12 @@ test("a rollback passes although each release has a workload of its own", async 
     "removed",
   ]);
   expect(record.releaseChanges?.map(({ to }) => to)).toEqual(["old", "new"]);
+});
+
+test("a pass names a rolled-out worker as not checked, and points to the team's check", async () => {
+  const { outcome, screen } = await release({ replaces: ["worker"] }, { prepare: addWorker });
+  expect(outcome).toBe("passed");
+  expect(screen.replaceAll(/\s+/g, " ")).toMatch(
+    /Not checked: the work of demo\/worker.* Next: .*demo\/worker.*--set check=/,
+  );
 });

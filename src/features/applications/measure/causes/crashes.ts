@@ -9,13 +9,31 @@ import type { Failure } from "./failure.ts";
 import { splitByPod } from "./pod-events.ts";
 import { explainProbeKill } from "./probe-kills.ts";
 
-/** Finds why a workload's containers died or stayed unready: a probe, memory or a crash loop. */
+/** Finds why a workload's containers never started, died or stayed unready. */
 export function explainCrashes(failure: Failure): readonly Cause[] {
   const cause =
+    explainMissingObject(failure) ??
     explainProbeKill(failure) ??
     explainMemory(failure) ??
     (failure.isCrashLooping ? explainCrashLoop(failure) : explainUnready(failure));
   return cause === null ? [] : [cause];
+}
+
+function explainMissingObject({ traits, diagnoses }: Failure): Cause | null {
+  const { missing } = diagnoses.find((each) => each.isGone !== true && each.missing) ?? {};
+  if (missing === undefined) return null;
+  const object = `${missing.kind} ${traits.name.split("/")[0]}/${missing.name}`;
+  const explanation =
+    missing.key === undefined
+      ? {
+          what: say`Likely cause: a new pod of ${traits.name} can't start, because ${object} doesn't exist.`,
+          advice: say`Create ${object}, or correct its name in the manifest that refers to it.`,
+        }
+      : {
+          what: say`Likely cause: a new pod of ${traits.name} can't start, because ${object} has no key "${missing.key}".`,
+          advice: say`Add that key to ${object}, or correct the key in the manifest that refers to it.`,
+        };
+  return { id: "missing-object", ...explanation, patch: "" };
 }
 
 function explainMemory(failure: Failure): Cause | null {

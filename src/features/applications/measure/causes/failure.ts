@@ -4,6 +4,7 @@
 import type { Disruption } from "../../../../core/application/disruption.ts";
 import type { WorkloadLimits } from "../../../../core/application/workload-settings.ts";
 import type { WorkloadTraits } from "../../../../core/application/workload-traits.ts";
+import type { ProbeError } from "../../../../core/records/probe-error.ts";
 import type { Span } from "../../../../measure/spans.ts";
 import type { PodDiagnosis } from "../../core/records.ts";
 import type { PodPhase } from "../pod-history.ts";
@@ -44,6 +45,8 @@ export interface Failure extends Course {
   readonly isStuck: boolean;
   readonly isCrashLooping: boolean;
   readonly diagnoses: readonly PodDiagnosis[];
+  /** The exact statuses that the run's probes got. A sample has only a status's class. */
+  readonly probeErrors: readonly ProbeError[];
   /** What happened to the application's other workloads. */
   readonly others: readonly Course[];
 }

@@ -54,9 +54,14 @@ function describeRequests({ requests, faultAtMs }: Failure): readonly Text[] {
     .flatMap((own) => {
       const [first, last] = [own[0], own.at(-1)];
       if (first === undefined || last === undefined) return [];
-      const error = ERRORS[first.code] ?? say`other error`;
+      const error = describeError(first);
       return say`${counted(own.length, "request")} failed (${error}) ${describeMoment(first)}, ${since(first.toMs)} to ${since(last.toMs)} after the fault: ${describeWay(first)}`;
     });
+}
+
+/** Names the kind of a request's failure, such as "HTTP 5xx". */
+export function describeError({ code }: FailedRequest): Text {
+  return ERRORS[code] ?? say`other error`;
 }
 
 function describeWay({ placed }: FailedRequest): string {

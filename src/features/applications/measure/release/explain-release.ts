@@ -24,6 +24,7 @@ import {
   findSwitchedService,
 } from "./release-causes.ts";
 import type { ReleaseStep } from "./release-steps.ts";
+import { findLoggedKind, findWrongAnswers } from "./wrong-answers.ts";
 
 type Explain = (failure: Failure) => readonly Cause[];
 
@@ -119,10 +120,16 @@ function explainStep(
     findClosedPort(failure, step) ??
     findRemoval(failure, step);
   const own = [onset, lasting].filter((cause) => cause !== null);
-  if (own.length > 0) return [...explainByStillDown(failure), ...own, ...crashes];
+  const wrong = onset === null && crashes.length === 0 ? findWrongAnswers(failure, step) : null;
+  if (own.length > 0) {
+    // A changed Secret is a guess, unless the log speaks of a login or of nothing known.
+    const isLogged = wrong !== null && (findLoggedKind(failure) ?? "store-login") !== "store-login";
+    return [...explainByStillDown(failure), ...(isLogged ? [wrong] : own), ...crashes];
+  }
   const usual = explainRestart(failure)
     .filter(({ id }) => !isAmbiguous(id, failure, step))
     .flatMap((cause) => (cause.id === "no-reconnect" ? doubtReconnect(cause, failure) : cause));
+  if (wrong !== null && usual.every(({ blames }) => blames === undefined)) return [wrong, ...usual];
   // Many charts make a certificate on each upgrade, so a Secret explains passing errors only last.
   const secret = findChangedSecret(failure, step);
   const hasErrors = isCommon(failure.requests, isOwnError);

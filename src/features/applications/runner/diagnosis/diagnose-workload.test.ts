@@ -170,6 +170,11 @@ test("only errors that no pod logged before the fault are new, and they are mask
   expect(found?.podLog.at(-1)).toBe("all is well");
 });
 
+test("the kind of a repeated new error is recorded", async () => {
+  const lines = [101, 102, 103].map((atS) => stamp(atS, "error: no such column: tier"));
+  expect((await diagnoseScene({ logs: { "web-0": lines } }))[0]?.errorKind).toBe("schema");
+});
+
 test("no error is called new if no log from before the fault was read", async () => {
   const logs = { "web-0": [stamp(101, "error: cache is cold")] };
   expect((await diagnoseScene({ logs, earlier: null }))[0]).not.toHaveProperty("podErrors");

@@ -11,6 +11,7 @@ import {
 } from "../../../../core/kube/objects.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
+import { findErrorKind } from "../../core/error-kinds.ts";
 import { isProbeKill, readLogSign, readPodSigns } from "../../core/pod-signs.ts";
 import type { PodChange, PodDiagnosis } from "../../core/records.ts";
 import { readOutputMask } from "../../deploy/output-mask.ts";
@@ -212,12 +213,14 @@ function summarizeLog(
   const later = errors.filter(({ atMs }) => atMs >= faultAtMs);
   const podErrors = known && mask && listNewErrors(later, known, mask);
   const own = (podErrors ?? []).filter((error) => error.container === container);
+  const errorKind = findErrorKind(own);
   const complaints = [text, ...later.map((error) => error.text)].join("\n");
   return {
     container,
     isPrevious,
     podLog: lastLines(mask?.(text) ?? "", MAX_LOG_LINES),
     ...(podErrors && { podErrors }),
+    ...(errorKind !== undefined && { errorKind }),
     ...readLogSign(
       own.map(({ line }) => line),
       pod,
