@@ -39,6 +39,13 @@ export interface RouteChange {
   readonly narrowed: readonly string[];
 }
 
+/** A NetworkPolicy that a release added or changed. */
+export interface PolicyChange {
+  readonly policy: string;
+  /** Those whose pods it selects. */
+  readonly workloads: readonly string[];
+}
+
 /** A workload with data of its own, whose pods a release replaced. */
 export interface RestartedData {
   readonly workload: string;
@@ -77,6 +84,8 @@ export interface ReleaseCompared {
   readonly closed?: readonly ClosedPort[];
   /** Absent up to 0.6. */
   readonly routes?: readonly RouteChange[];
+  /** Absent up to 0.6. */
+  readonly policies?: readonly PolicyChange[];
   /** Absent up to 0.6. */
   readonly restarted?: readonly RestartedData[];
   /** Absent up to 0.6. */

@@ -3,17 +3,13 @@
 
 import { STAND_IN_LABEL } from "../../../core/application/stand-in.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
-import { type KubeObject, objectName } from "../../../core/kube/objects.ts";
+import { objectName } from "../../../core/kube/objects.ts";
 import { PROBES_NAMESPACE } from "../../../core/kube/permission.ts";
 import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { retryRead } from "../../../core/patient-read.ts";
 import { bestEffort } from "../../../util/attempt.ts";
+import { isTwin, type NetworkPolicy, TWIN_LABEL } from "../core/network-policy.ts";
 
-interface Policy extends KubeObject {
-  readonly spec?: { readonly podSelector?: object; readonly policyTypes?: readonly string[] };
-}
-
-const TWIN_LABEL = "firedrill.dev/admits";
 const RESOURCE = "networkpolicies";
 const PROBES = {
   namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": PROBES_NAMESPACE } },
@@ -58,8 +54,7 @@ export async function listOpenedPolicies(
 }
 
 async function syncTwins(kube: KubeClient, signal: AbortSignal): Promise<void> {
-  const { items } = await kube.list<Policy>(RESOURCE, {}, signal);
-  const isTwin = ({ metadata }: Policy): boolean => metadata.labels?.[TWIN_LABEL] !== undefined;
+  const { items } = await kube.list<NetworkPolicy>(RESOURCE, {}, signal);
   const present = new Set(items.filter(isTwin).map(objectName));
   const wanted = draftTwins(items.filter((each) => !isTwin(each)));
   // The new twin comes first, so that a changed policy never shuts the probe out.
@@ -75,10 +70,10 @@ async function syncTwins(kube: KubeClient, signal: AbortSignal): Promise<void> {
 }
 
 /** Returns the policies that admit the probes to isolated pods, and those pods to stand-ins. */
-export function draftTwins(policies: readonly Policy[]): readonly Policy[] {
+export function draftTwins(policies: readonly NetworkPolicy[]): readonly NetworkPolicy[] {
   return policies.flatMap(({ metadata: { name, namespace = "", uid = "", generation }, spec }) => {
     const { podSelector = {}, policyTypes = ["Ingress"] } = spec ?? {};
-    const twin = (purpose: string, own: object): Policy => ({
+    const twin = (purpose: string, own: object): NetworkPolicy => ({
       metadata: {
         name: `firedrill-${purpose}-${uid.slice(0, 8)}-${generation}`,
         namespace,

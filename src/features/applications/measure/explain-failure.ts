@@ -31,6 +31,7 @@ import {
   wasKilledByFault,
 } from "./causes/pod-events.ts";
 import { explainLooseBudget, fitToSettings } from "./causes/present-settings.ts";
+import { explainShortOfCpu } from "./causes/short-of-cpu.ts";
 import type { JudgedWorkload } from "./judged-workload.ts";
 import { listSpansWithoutReadyPod, type PodPhase, readPodHistory } from "./pod-history.ts";
 import { explainRelease } from "./release/explain-release.ts";
@@ -73,7 +74,7 @@ export function explainFailure(
     0,
   );
   return {
-    causes,
+    causes: causes.length > 0 ? causes : explainShortOfCpu(toExplain, collected),
     failedForMs: Math.round(failedForMs),
     ...(failure.history.length > 0 && { evidence: listObservations(failure) }),
   };

@@ -1,9 +1,12 @@
 // The team's own checks count for the drill that they follow.
+
 import { expect, test } from "vitest";
 import { drill, listEvents } from "../../../../test/simulator/drill.ts";
 import { addCart } from "../../../../test/simulator/model/objects.ts";
 import { modelAdapters, type Scenario, type Stage } from "../../../../test/simulator/simulate.ts";
 import type { AssertionChecked } from "../../../core/records/event.ts";
+import { foldRun } from "../../../measure/fold/fold.ts";
+import { printRecord } from "../../../measure/fold/print-record.ts";
 import type { RunOptions } from "../../../runner/run-options.ts";
 import { say } from "../../../text/say.ts";
 import { sleep } from "../../../util/clock.ts";
@@ -84,4 +87,31 @@ test("a stop during a check aborts the run", async () => {
     return PASSED;
   });
   expect(run.exitCode).toBe(130);
+});
+
+test("a check that fails after an upgrade points to the worker whose command changed", async () => {
+  const run = await drill("application/upgrade", {
+    set: { check: "./smoke.sh" },
+    traits: { releases: { new: { replaces: ["web"] } } },
+    before: ({ world }) => {
+      const runTeamCheck = async () => ({ verdict: "missed", what: say`${"no mail"}` }) as const;
+      return { adapters: { ...modelAdapters(world), runTeamCheck } };
+    },
+  });
+  const edit = { hasNewImage: true, variables: [], configMaps: [], mounts: [] };
+  const edited = [
+    { ...edit, workload: "demo/web", hasNewCommand: false },
+    { ...edit, workload: "demo/worker", hasNewCommand: true },
+  ];
+  const events = run.events.map((event) =>
+    event.type === "release.compared" ? { ...event, data: { ...event.data, edited } } : event,
+  );
+  const { findings = [] } = printRecord(foldRun(events, { head: "", problem: null }));
+  expect(findings.filter(({ subject }) => subject === "./smoke.sh")).toMatchObject([
+    {
+      verdict: "missed",
+      what: expect.stringContaining("no mail"),
+      cause: expect.stringContaining("changed demo/worker (image; command or arguments)."),
+    },
+  ]);
 });

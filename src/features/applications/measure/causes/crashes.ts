@@ -1,4 +1,5 @@
 // The reasons that a workload's containers stopped again, or never became ready, after the fault.
+import { isImageFailure } from "../../../../core/kube/containers/image-failure.ts";
 import { say } from "../../../../text/say.ts";
 import { cureExit, cureMemory, cureProbe } from "../../core/container-cures.ts";
 import type { PodDiagnosis } from "../../core/records.ts";
@@ -13,6 +14,7 @@ import { explainProbeKill } from "./probe-kills.ts";
 export function explainCrashes(failure: Failure): readonly Cause[] {
   const cause =
     explainMissingObject(failure) ??
+    explainMissingImage(failure) ??
     explainProbeKill(failure) ??
     explainMemory(failure) ??
     (failure.isCrashLooping ? explainCrashLoop(failure) : explainUnready(failure));
@@ -34,6 +36,19 @@ function explainMissingObject({ traits, diagnoses }: Failure): Cause | null {
           advice: say`Add that key to ${object}, or correct the key in the manifest that refers to it.`,
         };
   return { id: "missing-object", ...explanation, patch: "" };
+}
+
+function explainMissingImage({ traits, history }: Failure): Cause | null {
+  const reason = splitByPod(history)
+    .map((own) => own.at(-1))
+    .find((last) => last?.state === "starting" && isImageFailure(last.reason ?? ""))?.reason;
+  if (reason === undefined) return null;
+  return {
+    id: "no-image",
+    what: say`Likely cause: a new pod of ${traits.name} can't get its image (${reason}).`,
+    advice: say`Check the image's name, tag and pull secret. If you built it on this machine, add --load-image.`,
+    patch: "",
+  };
 }
 
 function explainMemory(failure: Failure): Cause | null {

@@ -3,6 +3,7 @@
 import { countsRequests } from "../../../../core/objective.ts";
 import type { Collected } from "../../../../measure/fold/collect.ts";
 import type { Opinion } from "../../../../measure/judges/run-judge.ts";
+import { explainFailedChecks } from "./failed-check.ts";
 import { listReleaseSteps } from "./release-steps.ts";
 import { listReleaseChanges, listReleaseDrafts } from "./release-warnings.ts";
 
@@ -11,7 +12,7 @@ export function assessReleaseChanges(collected: Collected): Opinion {
   const steps = listReleaseSteps(collected);
   if (steps.length === 0) return {};
   return {
-    listDrafts: () => listReleaseDrafts(collected),
+    listDrafts: () => [...listReleaseDrafts(collected), ...explainFailedChecks(collected)],
     // The step and the workloads' rows already say that nothing was tested.
     coversObjective: ({ spec, verdict }) =>
       verdict === "inconclusive" &&

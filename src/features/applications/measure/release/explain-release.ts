@@ -25,6 +25,7 @@ import {
   findSwitchedService,
 } from "./release-causes.ts";
 import type { ReleaseStep } from "./release-steps.ts";
+import { findChangedPolicy, findClosedPods } from "./unreachable.ts";
 import { findLoggedKind, findWrongAnswers } from "./wrong-answers.ts";
 
 type Explain = (failure: Failure) => readonly Cause[];
@@ -35,6 +36,9 @@ const IS_FIXED: Partial<Record<CauseId, (traits: WorkloadTraits) => boolean>> = 
   "rollout-stops-all": ({ rolloutStopsAll }) => !rolloutStopsAll,
   "one-replica": ({ replicas }) => replicas > 1,
 };
+
+/** These only say how a workload fails, so a change that can explain them comes first. */
+const SYMPTOMS: ReadonlySet<CauseId> = new Set(["new-release-fails", "never-ready", "crash-loop"]);
 
 /**
  * Finds the causes of a workload's failure in each step of a release. `explainRestart` gives those
@@ -113,11 +117,21 @@ function explainStep(
   step: ReleaseStep,
   explainRestart: Explain,
 ): readonly Cause[] {
-  const route = findChangedRoute(
-    failure.requests.filter((request) => endsStep(request, step)),
-    step,
-  );
-  if (route !== null) return [route];
+  const atEnd = failure.requests.filter((request) => endsStep(request, step));
+  const route = findChangedRoute(atEnd, step);
+  const policy = findChangedPolicy(failure, atEnd, step);
+  if (route !== null) return policy === null ? [route] : [route, policy];
+  const causes = explainPods(failure, step, explainRestart);
+  if (policy === null) return causes;
+  const isVague = ({ id }: Cause): boolean => SYMPTOMS.has(id);
+  return [...causes.filter((cause) => !isVague(cause)), policy, ...causes.filter(isVague)];
+}
+
+function explainPods(
+  failure: Failure,
+  step: ReleaseStep,
+  explainRestart: Explain,
+): readonly Cause[] {
   const crashes = explainCrashes(failure);
   const lasting = explainLasting(failure, step, crashes);
   const onset =
@@ -126,7 +140,10 @@ function explainStep(
     findClosedPort(failure, step) ??
     findRemoval(failure, step);
   const own = [onset, lasting].filter((cause) => cause !== null);
-  const wrong = onset === null && crashes.length === 0 ? findWrongAnswers(failure, step) : null;
+  const wrong =
+    onset === null && crashes.length === 0
+      ? (findWrongAnswers(failure, step) ?? findClosedPods(failure, step))
+      : null;
   if (own.length > 0) {
     // A changed Secret is a guess, unless the log speaks of a login or of nothing known.
     const isLogged = wrong !== null && (findLoggedKind(failure) ?? "store-login") !== "store-login";

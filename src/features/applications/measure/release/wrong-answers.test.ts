@@ -89,3 +89,23 @@ test("a pod that waits for a Secret names it", () => {
   const story = upgrade(500, { changes: [[2, 1, "starting"]], errors: [0, 0, 0], diagnosis });
   expect(tell(story)).toMatch(/Secret shop\/hook doesn't exist. Create/);
 });
+
+test("ready pods that refuse every connection are asked about their port", () => {
+  expect(listIds(upgrade(500, { errors: [SAMPLE.refused, 3, 60] }))).toBe("not-listening");
+});
+
+test.each([
+  [["shop/web"], /^network-policy.+new-release-fails$/],
+  [["bank/web"], /^new-release-fails$/],
+])("a new NetworkPolicy that selects %j gives %s", (workloads, ids) => {
+  const policies = [{ policy: "shop/deny", workloads }];
+  expect(listIds(upgrade(500, {}, { policies }))).toMatch(ids);
+});
+
+test.each([
+  [0.95, "short-of-cpu"],
+  [0.7, ""],
+])("timeouts without another cause, at a CPU pressure of %f, give %j", (share, ids) => {
+  const events = [{ type: "cpu.pressure", data: { fromMs: 0, toMs: 60_000, share } }];
+  expect(listIds({ changes: [], errors: [SAMPLE.deadline, 20, 22, 2], events })).toBe(ids);
+});

@@ -4,8 +4,8 @@
 import { mayHoldData } from "../../../../core/application/state-sign.ts";
 import { SAMPLE, statusCode } from "../../../../core/probe.ts";
 import { joinSentences } from "../../../../measure/fold/words.ts";
-import { abbreviateList, joinTexts } from "../../../../text/lists.ts";
-import { say, type Text } from "../../../../text/say.ts";
+import { joinTexts } from "../../../../text/lists.ts";
+import { say } from "../../../../text/say.ts";
 import type { ErrorKind } from "../../core/error-kinds.ts";
 import type { Cause, Explanation } from "../causes/cause.ts";
 import { isNamed } from "../causes/dependencies.ts";
@@ -14,6 +14,7 @@ import type { Failure } from "../causes/failure.ts";
 import { listLasting } from "../causes/lasting.ts";
 import { describeError } from "../causes/observations.ts";
 import { LAG_MS, listArrivals } from "../causes/pod-events.ts";
+import { listEdits } from "./list-edits.ts";
 import type { ReleaseStep } from "./release-steps.ts";
 
 /** Fewer wrong answers than this may be chance. */
@@ -116,20 +117,4 @@ function explainNotFound(failure: Failure): Explanation | null {
     what: say`Its data may be gone, or the new release may no longer find it.`,
     advice: say`Check that the new release reads its data from the same path, volume or database as the old one, and still serves that address.`,
   };
-}
-
-function listEdits(name: string, { compared }: ReleaseStep): readonly Text[] {
-  const edit = compared?.edited?.find(({ workload }) => workload === name);
-  const { variables = [], configMaps = [], mounts = [] } = edit ?? {};
-  const secrets = (compared?.secrets ?? [])
-    .filter(({ workloads }) => workloads.includes(name))
-    .map(({ secret }) => secret);
-  return [
-    edit?.hasNewImage === true && say`image{@edited}`,
-    edit?.hasNewCommand === true && say`command or arguments`,
-    variables.length > 0 && say`env ${abbreviateList(variables)}{@edited}`,
-    configMaps.length > 0 && say`ConfigMap ${abbreviateList(configMaps)}{@edited}`,
-    secrets.length > 0 && say`Secret ${abbreviateList(secrets)}{@edited}`,
-    mounts.length > 0 && say`volume at ${abbreviateList(mounts)}`,
-  ].filter((each) => each !== false);
 }

@@ -18,6 +18,7 @@ import {
   watchDestinations,
 } from "./compare-destinations.ts";
 import { listEdits } from "./compare-pods.ts";
+import { comparePolicies } from "./compare-policies.ts";
 import { compareRoutes } from "./compare-routes.ts";
 import { compareSecrets } from "./compare-secrets.ts";
 import { isAbsent, readSnapshot, type Snapshot } from "./read-snapshot.ts";
@@ -146,6 +147,7 @@ function recordChanges(
       running: running.filter(({ pods }) => pods.length > 0),
       absent: [...followed.watched].filter((name) => isAbsent(after, name)),
       routes: compareRoutes(before.rules, after.rules),
+      policies: comparePolicies(before, after),
       closed: listClosedPorts(before, after, changedAtMs),
       switched: listSwitchedServices(before, after).flatMap((service) => {
         const atMs = changedAtMs.get(`Service ${service}`);

@@ -20,6 +20,8 @@ import { podReferences } from "../../../../core/kube/pod-references.ts";
 import { isLive } from "../../../../core/kube/pod-status.ts";
 import { listWorkloads, WORKLOAD_KINDS } from "../../../../core/kube/workload-status.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
+import { isTwin, type NetworkPolicy } from "../../core/network-policy.ts";
+import { listIfAllowed } from "../../probes/list-if-allowed.ts";
 import { readRules } from "../../probes/routes/read-rules.ts";
 import type { Rule } from "../../probes/routes/rule.ts";
 
@@ -55,6 +57,8 @@ export interface Snapshot {
   readonly configMaps: ReadonlyMap<string, ConfigMap>;
   readonly services: ReadonlyMap<string, Service>;
   readonly rules: readonly Rule[];
+  /** Empty if the user may not list them. */
+  readonly policies: readonly NetworkPolicy[];
 }
 
 /** The kinds whose pods only wait for the garbage collector once their controller is gone. */
@@ -85,6 +89,7 @@ export async function readSnapshot(
     configMaps,
     services,
     { rules },
+    policies,
   ] = await Promise.all([
     retryRead(() => listDeployedWorkloads(kube, signal), signal),
     retryRead(() => listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal), signal),
@@ -95,6 +100,7 @@ export async function readSnapshot(
     read<ConfigMap>("configmaps"),
     read<Service>("services"),
     readRules(kube, signal),
+    listIfAllowed<NetworkPolicy>(kube, "networkpolicies", signal),
   ]);
   const wanted = new Map(
     controllers.map(({ object }) => [objectName(object), object.spec?.replicas ?? 1]),
@@ -124,7 +130,16 @@ export async function readSnapshot(
       const traits = readTraits(workload, [], [...autoscalers.values()]);
       return [name, { traits, pods: own, claims: [...new Set(mounted)] }];
     });
-  return { workloads: new Map(running), wanted, claims, secrets, configMaps, services, rules };
+  return {
+    workloads: new Map(running),
+    wanted,
+    claims,
+    secrets,
+    configMaps,
+    services,
+    rules,
+    policies: (policies ?? []).filter((policy) => !isTwin(policy)),
+  };
 }
 
 function isOfRollout(pod: Pod): boolean {
