@@ -1,9 +1,11 @@
 // Waits until a deployment is ready, and gives up as soon as it can't become ready.
+
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { isBeingDeleted } from "../../../core/kube/deletion.ts";
 import type { Job } from "../../../core/kube/job-status.ts";
 import { isNodeReady } from "../../../core/kube/node-status.ts";
 import type { Node, Pod, Workload } from "../../../core/kube/objects.ts";
+import { PROBES_NAMESPACE } from "../../../core/kube/permission.ts";
 import {
   isSystemNamespace,
   listWorkloads,
@@ -174,7 +176,9 @@ export async function readObjects(kube: KubeClient, signal: AbortSignal): Promis
   const replicaSets = sets.items.filter(
     (set) => !isOwnedBy(set, "Deployment") && !isBeingDeleted(set),
   );
-  return { workloads, replicaSets, jobs: jobs.items, pods: pods.items, areNodesReady };
+  // An earlier run may have left a probing pod behind, which is no part of the release.
+  const others = pods.items.filter(({ metadata }) => metadata.namespace !== PROBES_NAMESPACE);
+  return { workloads, replicaSets, jobs: jobs.items, pods: others, areNodesReady };
 }
 
 async function explainWaiting(

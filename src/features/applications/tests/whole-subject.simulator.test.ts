@@ -146,7 +146,10 @@ test("an upgrade lasts until the resource that owns its pods is done", async () 
     void sleep(45_000, new AbortController().signal).then(() => putCluster(kube, "db:2"));
   };
   const run = await upgrade({ hook, changes: CLUSTER_CHANGE }, addOperated);
-  expect([run.outcome, run.line], run.summary).toEqual(["passed", ""]);
+  expect([run.outcome, run.line], run.summary).toEqual([
+    "passed",
+    expect.stringMatching(/^Not checked: the work of demo\/shop, which got no request\. Next/),
+  ]);
   expect(run.changed?.tookMs).toBeGreaterThan(45_000);
 });
 
