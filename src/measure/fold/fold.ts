@@ -175,12 +175,12 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
 }
 
 function readRun(events: Iterable<RunEvent>): { collected: Collected; measured: MeasuredRun } {
-  let collected = collect(events);
+  const collected = collect(events);
   const measured = measureRun(collected);
+  let { objectives } = collected;
   for (const { refineObjectives } of JUDGES)
-    if (refineObjectives !== undefined)
-      collected = { ...collected, objectives: refineObjectives(collected, measured.evidence) };
-  return { collected, measured };
+    objectives = refineObjectives?.({ ...collected, objectives }, measured.evidence) ?? objectives;
+  return { collected: { ...collected, objectives }, measured };
 }
 
 function withLateSamples(collected: Collected, measured: MeasuredRun): MeasuredRun {

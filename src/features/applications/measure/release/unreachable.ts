@@ -24,12 +24,12 @@ export function findChangedPolicy(
   // A policy drops packets, so it explains no refusal, and no error that the log explains.
   const mayBeCutOff = isStuck || lasting.some(({ error }) => error !== "refused");
   if (!mayBeCutOff || findLoggedKind(failure) !== undefined) return null;
-  const concerned = [
+  const concerned = new Set([
     traits.name,
     ...others.filter((other) => isNamed(other, failure)).map((other) => other.traits.name),
-  ];
+  ]);
   const changed = (compared?.policies ?? []).filter(({ workloads }) =>
-    workloads.some((name) => concerned.includes(name)),
+    workloads.some((name) => concerned.has(name)),
   );
   if (changed.length === 0) return null;
   const policies = abbreviateList(changed.map(({ policy }) => policy));
