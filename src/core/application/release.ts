@@ -33,7 +33,7 @@ export interface ReleaseChanged {
   readonly problem?: Message;
   /** A sentence with the database's error in the failed pod's log. From 0.7 on. */
   readonly sqlError?: Message;
-  /** What was still unready at the time limit, and how to wait less. From 0.7 on. */
+  /** The objects still unready at the time limit, and advice on a shorter wait. From 0.7 on. */
   readonly waited?: Message;
   /** Whether it was rejected for a field that no update may change. Absent up to 0.6. */
   readonly isImmutable?: boolean;

@@ -14,7 +14,7 @@ const SOURCE = "{ env: NAME }, { file: PATH } or { secret: NAMESPACE/NAME, key: 
 const source = z.union([envSource, z.strictObject({ file: z.string().min(1) }), secretSource], {
   error: `write ${SOURCE}`,
 });
-/** Where a secret value comes from. */
+/** The source of a secret value. */
 export type Source = z.output<typeof source>;
 
 /** The fields that may hold secrets. `forms` describes the sources that `from` accepts. */

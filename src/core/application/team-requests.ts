@@ -2,7 +2,7 @@
 
 import { listRequestSources, type Source } from "./request-fields.ts";
 
-/** What a request and a login have in common. */
+/** The fields that a request and a login share. */
 export interface TeamCall {
   /** "NAME" or "NAMESPACE/NAME", with an optional ":PORT". */
   readonly service?: string | undefined;
@@ -27,7 +27,7 @@ export interface TeamRequest extends TeamCall {
   readonly everyMs: number;
 }
 
-/** Where a login's answer has its token, and how requests send it. One `from` field is set. */
+/** The token's place in a login's answer, and in later requests. One `from` field is set. */
 export interface TokenRule {
   /** The keys of a JSON body, joined by dots. */
   readonly fromField?: string | undefined;

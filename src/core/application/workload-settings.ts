@@ -1,9 +1,9 @@
-// What a suite says about single workloads, under `spec.workloads`.
+// A suite's settings for single workloads, under `spec.workloads`.
 
 import { matchesEntry } from "./selection.ts";
 import type { TeamRequests } from "./team-requests.ts";
 
-/** How much a workload's requests may fail. At most one field is set. */
+/** The limit on a workload's failed requests. At most one field is set. */
 export interface RequestBound {
   /** The longest interruption. */
   readonly downForMs?: number | undefined;

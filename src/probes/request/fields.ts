@@ -26,7 +26,7 @@ const shape = z.object({
 });
 type PlainSettings = z.output<typeof shape>;
 
-/** What sets a request that the team listed in its suite apart from those that Firedrill chose. */
+/** The settings that only a request from the suite has, and not one that Firedrill chose. */
 export interface TeamSettings {
   readonly workload: string;
   readonly isWrite: boolean;

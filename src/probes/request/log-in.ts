@@ -6,7 +6,7 @@ import { wallNow } from "../../util/clock.ts";
 import type { Answer, Login, Request } from "./attempt.ts";
 import { openSender, type SenderOptions } from "./send.ts";
 
-/** What a login handed out. Never journaled. */
+/** The cookies or token from a login. Never journaled. */
 export interface Credentials {
   readonly headers: Request["headers"];
   /** The bare values of the cookies and the token. */

@@ -1,4 +1,4 @@
-// What a run records about the CronJobs that an upgrade changed. All names are "NAMESPACE/NAME".
+// A run's records of the CronJobs that an upgrade changed. All names are "NAMESPACE/NAME".
 
 import type { ChangedObject } from "../../../core/application/release.ts";
 import type { Message } from "../../../text/say.ts";
@@ -24,7 +24,7 @@ export interface CronJobStarting {
   readonly limitMs: number;
 }
 
-/** How such a Job ended. */
+/** The end of such a Job. */
 export interface JobEnding {
   /** `unjudged`: it could not be run or followed, which says nothing about the release. */
   readonly status: "succeeded" | "failed" | "timed-out" | "unjudged";
@@ -36,7 +36,7 @@ export interface JobEnding {
 }
 
 export interface CronJobRan extends Omit<CronJobStarting, "job">, JobEnding {
-  /** What the seal blocked meanwhile, or null if that is unknown. Only for a new version in trouble. */
+  /** The calls that the seal blocked, or null if unknown. Only for a new version in trouble. */
   readonly blocked?: readonly string[] | null;
 }
 

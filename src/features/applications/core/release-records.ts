@@ -55,7 +55,7 @@ export interface RestartedData {
   readonly keptVolume: boolean;
 }
 
-/** What a release changed in a workload's pods. It holds names, and no value. */
+/** A release's changes to a workload's pods. It holds names, and no value. */
 export interface WorkloadEdit {
   readonly workload: string;
   readonly hasNewImage: boolean;

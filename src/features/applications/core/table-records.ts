@@ -1,9 +1,9 @@
-// What a run records about the application's own tables around an upgrade or rollback. It holds
+// A run's records of the application's own tables around an upgrade or rollback. It holds
 // names and counts, never values. Constants are named `kind`, which redaction leaves alone.
 
 import type { UnreadReason } from "../../databases/core/store-tables.ts";
 
-/** What became of one table, or of one of its columns. */
+/** The change to one table, or to one of its columns. */
 export interface TableChange {
   /**
    * - `missing`: dropped or renamed; the engine doesn't say which.
@@ -44,9 +44,9 @@ export interface UncheckedTables {
 }
 
 export interface TablesComparison {
-  /** How many tables had their rows counted before, and were counted or gone afterwards. */
+  /** The number of tables that were counted before, and counted or gone afterwards. */
   readonly compared: number;
-  /** How many of those had rows before. */
+  /** The number of those that had rows before. */
   readonly withRows: number;
   /** The first few, the most serious first. */
   readonly changes: readonly TableChange[];

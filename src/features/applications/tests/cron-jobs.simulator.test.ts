@@ -14,7 +14,7 @@ import type { CronJob } from "../deploy/release/changed-cron-jobs.ts";
 const NEVER = new AbortController().signal;
 const namespace = "demo";
 
-/** How a version's Job ends, and after how long. */
+/** The end of a version's Job, and its duration. */
 interface Version {
   readonly ends?: "Complete" | "Failed";
   readonly afterMs?: number;

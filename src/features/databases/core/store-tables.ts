@@ -1,4 +1,4 @@
-// What the writing pod reads about an application's own tables: names and counts, never values.
+// The writing pod's readings of an application's own tables: names and counts, never values.
 
 /** Counting stops here, so that a large table costs no more than a small one. */
 export const MAX_COUNTED_ROWS = 100_000;
@@ -22,7 +22,7 @@ export interface StoreTable {
   readonly isView: boolean;
   /** Absent unless rows were counted. */
   readonly rows?: number | UnreadReason;
-  /** How many rows were ever deleted from it, by PostgreSQL's statistics. */
+  /** The number of rows ever deleted from it, by PostgreSQL's statistics. */
   readonly deleted?: number;
 }
 

@@ -22,7 +22,7 @@ const DEPENDENCY =
   /refused|ECONN|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|timed? ?out\b|deadline exceeded|unreachable|unavailable|no such host|no route to host|EHOSTUNREACH|name or service not known|name resolution|unknown (?:MySQL )?server host|resolve|translate host|UnknownHost|(?:not|n't|unable to|failed to) (?:connect|reach)|connection (?:error|fail|reset|closed|lost|terminated)|link failure|fetch failed|starting up|shutting down|not ready|waiting for|pending migration|\block(?:ed)?\b|(?:status|HTTP|code)\D{0,12}(?:404|50\d)\b/i;
 const PROGRAM =
   /\b(?:Syntax|Reference|Import|ModuleNotFound|NoClassDefFound)Error\b|ClassNotFound|cannot find (?:module|package)|command not found|exec format error|unknown (?:flag|option|command)|flag provided but not defined/i;
-/** How drivers and clients mark any other error of a database. */
+/** The words with which drivers and clients mark any other error of a database. */
 const DATABASE = /SQLSTATE|\bpq: |\bERROR(?: \d{4} \(\w{5}\)|: {2})|SQL\w*Exception/;
 const ANY_ERROR = /error|fatal|panic|exception|fail|denied|refused|does not exist|timed out/i;
 

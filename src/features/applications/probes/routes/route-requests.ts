@@ -36,7 +36,7 @@ const MAX_ENTRANCES = 4;
 const BACKEND_STATUS = 200;
 const NO_ROUTE = { host: "firedrill.invalid", status: 404 } as const;
 
-/** What a request needs to match a rule at its controller. */
+/** The fields that a request needs to match a rule at its controller. */
 type Entrance = Pick<RequestSettings, "url" | "host" | "headers">;
 
 export interface RoutedBackend {

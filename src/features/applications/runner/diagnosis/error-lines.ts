@@ -30,10 +30,10 @@ const QUIET_WORD = /(?:^|\s)(?:INFO|DEBUG|TRACE|NOTICE|LOG):?\s/;
 const ERROR =
   /(?<![\w/-])(?:err(?:or)?|fail(?:s|ed|ure)?|unable|cannot|can't|could not|couldn't)\b|\w(?:Error|Exception)\b|\[e\]|^E\d{4} |"level":50/i;
 const FATAL = /\b(?:fatal|panic|emerg|critical|uncaught|unhandled)\b|\[f\]|"level":60/i;
-/** What a program says of its own data, files or settings. */
+/** Errors about a program's own data, files or settings. */
 const REASON =
   /does(?: not|n't) exist|no such|unknown column|denied|violates|duplicate|incompatible|invalid|missing|not set|is required|already (?:exists|in use)|read-only|out of memory|syntax error|authentication failed/i;
-/** What a program says of another one. */
+/** Errors about another program. */
 const CONNECTION =
   /refused|connection reset|timed out|timeout|unreachable|bad connection|broken pipe|\bE(?:CONN\w+|NOTFOUND|TIMEDOUT|AI_AGAIN)\b/i;
 const SERVER_STATUS = /HTTP\/[\d.]+" 5\d\d |\bstatus(?:_?code)?"?[=:] ?"?5\d\d\b/i;

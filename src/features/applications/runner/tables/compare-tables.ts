@@ -113,7 +113,7 @@ function recordChange(found: Found, sightings: ReadonlyMap<string, Sighting>): T
   };
 }
 
-/** What old pods missed comes first, and then the most rows. */
+/** Changes that old pods lived through come first, and then those with the most rows. */
 function rankChange({ oldPods, rowsBefore = 0 }: TableChange): number {
   return (oldPods === undefined ? 0 : Number.MAX_SAFE_INTEGER / 2) + rowsBefore;
 }

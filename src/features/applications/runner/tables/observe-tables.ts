@@ -32,7 +32,7 @@ interface Watch {
   readonly journal: Journal;
   readonly takeCensus: TakeCensus;
   readonly workloads: Playbook["workloads"];
-  /** What the change did. Undefined if it was cut short. */
+  /** The change's result. Undefined if it was cut short. */
   readonly readResult: () => ReleaseChanged | undefined;
 }
 

@@ -1,4 +1,4 @@
-// What the reader of an application's tables needs from PostgreSQL and from MySQL.
+// The queries that read an application's tables from PostgreSQL and from MySQL.
 import type { Query } from "../../clients/session.ts";
 import type { StoreDatabase, StoreTable, StoreTables } from "../../core/store-tables.ts";
 
@@ -7,7 +7,7 @@ export const OWN_PLACE = "^firedrill_[0-9a-f]+_[0-9]+$";
 export const CATALOGUE_WITHIN_MS = 2000;
 export const COUNT_WITHIN_MS = 1000;
 
-/** How many more tables and columns a reading may hold. */
+/** The number of further tables and columns that a reading may hold. */
 export interface Room {
   readonly tables: number;
   readonly columns: number;
