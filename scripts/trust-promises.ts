@@ -158,6 +158,17 @@ export const CLAIMS: readonly Claim[] = [
       "A release that changes only a ConfigMap and replaces no pod passes, with that change named as not checked.",
   },
   {
+    title: "A failed upgrade names its true cause",
+    results: { "": "upgrade-causes" },
+    summarize: (figures) => figures.join("; "),
+    how:
+      "A blind trial upgraded six public applications from one real version to the next, once healthy and once with a planted defect, beside a client of its own. " +
+      "It followed only the docs, and gave each application a suite with its own requests and a check. These are its first scores, and are model-labelled.",
+    limits:
+      "An earlier trial, of six heavier applications, had one false pass, one false alarm, one inconclusive result and one true cause of six. This trial followed its fixes, and those six were not run again. " +
+      "The images were rebuilt from packages, and the tester wrote most manifests. Two of the five causes named only the right object. A queue's worker is tested only by your own `check`. On a machine that is short of CPU, a timeout may still fail a healthy release.",
+  },
+  {
     title: "Predictions agree with what Kubernetes then does",
     results: { "": "predict" },
     caveat: "an earlier run missed",

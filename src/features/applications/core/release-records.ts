@@ -37,6 +37,8 @@ export interface RouteChange {
   readonly route: string;
   /** The paths that matched as a prefix, and now match only themselves. */
   readonly narrowed: readonly string[];
+  /** The controller that served it before, if its class or Gateway no longer leads to that one. */
+  readonly lostController?: string;
 }
 
 /** A NetworkPolicy that a release added or changed. */

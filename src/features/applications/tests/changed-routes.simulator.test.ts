@@ -16,12 +16,17 @@ import { ENGLISH } from "../../../text/say.ts";
 
 const ROUTED_PAGE = "http://traefik.demo.svc:80/orders";
 
-function putIngress(kube: Cluster["kube"], pathType: string, host = "shop.test") {
+function putIngress(
+  kube: Cluster["kube"],
+  pathType: string,
+  host = "shop.test",
+  ingressClassName = "traefik",
+) {
   const backend = { service: { name: "web", port: { number: 80 } } };
   kube.put("ingresses", {
     metadata: { namespace: "demo", name: "web" },
     spec: {
-      ingressClassName: "traefik",
+      ingressClassName,
       rules: [{ host, http: { paths: [{ path: "/", pathType, backend }] } }],
     },
   } as KubeObject);
@@ -78,6 +83,11 @@ test("a listed page that the Ingress stops passing on fails, and the cause names
 test("a listed page fails when its host is gone", async () => {
   const run = await upgrade((kube) => putIngress(kube, "Prefix", "shpo.test"), true);
   expect([run.outcome, run.causes]).toEqual(["failed", ["route-changed"]]);
+});
+
+test("a class that no controller serves is named", async () => {
+  const run = await upgrade((kube) => putIngress(kube, "Prefix", "shop.test", "nginx"), true);
+  expect(run.screen).toContain("so demo/traefik no longer serves it");
 });
 
 test("without a listed page, the narrowed rule is still on the first screen", async () => {

@@ -1,6 +1,8 @@
 // The reasons that a workload's containers stopped again, or never became ready, after the fault.
+
 import { isImageFailure } from "../../../../core/kube/containers/image-failure.ts";
 import { say } from "../../../../text/say.ts";
+import { parseQuantity } from "../../../../util/parse-quantity.ts";
 import { cureExit, cureMemory, cureProbe } from "../../core/container-cures.ts";
 import type { PodDiagnosis } from "../../core/records.ts";
 import type { PodPhase } from "../pod-history.ts";
@@ -10,11 +12,14 @@ import type { Failure } from "./failure.ts";
 import { splitByPod } from "./pod-events.ts";
 import { explainProbeKill } from "./probe-kills.ts";
 
+const MIB = 2 ** 20;
+
 /** Finds why a workload's containers never started, died or stayed unready. */
 export function explainCrashes(failure: Failure): readonly Cause[] {
   const cause =
     explainMissingObject(failure) ??
     explainMissingImage(failure) ??
+    explainTinyMemory(failure) ??
     explainProbeKill(failure) ??
     explainMemory(failure) ??
     (failure.isCrashLooping ? explainCrashLoop(failure) : explainUnready(failure));
@@ -47,6 +52,25 @@ function explainMissingImage({ traits, history }: Failure): Cause | null {
     id: "no-image",
     what: say`Likely cause: a new pod of ${traits.name} can't get its image (${reason}).`,
     advice: say`Check the image's name, tag and pull secret. If you built it on this machine, add --load-image.`,
+    patch: "",
+  };
+}
+
+/** Kubernetes accepts "512m" as half a byte. The pod then fails in ways that don't name memory. */
+function explainTinyMemory({ traits, diagnoses }: Failure): Cause | null {
+  const { name, memoryLimit } =
+    diagnoses
+      .filter(({ isGone }) => isGone !== true)
+      .flatMap(({ containers = [] }) => containers)
+      .find((each) => {
+        const bytes = parseQuantity(each.memoryLimit ?? "") ?? 0;
+        return bytes > 0 && bytes < MIB;
+      }) ?? {};
+  if (name === undefined || memoryLimit === undefined) return null;
+  return {
+    id: "out-of-memory",
+    what: say`Likely cause: container "${name}" of ${traits.name} has a memory limit of "${memoryLimit}", which is less than 1 MiB.`,
+    advice: say`Correct the unit in resources.limits.memory: "Mi" is mebibytes, "m" is thousandths of a byte, and a bare number is bytes.`,
     patch: "",
   };
 }

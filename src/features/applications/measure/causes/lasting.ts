@@ -34,5 +34,9 @@ export function listLasting(failure: Failure): readonly FailedRequest[] {
 
 /** Drops the causes of a short outage if the failure lasts, since their cures would not end it. */
 export function dropPassingCauses(causes: readonly Cause[], failure: Failure): readonly Cause[] {
-  return listLasting(failure).length === 0 ? causes : causes.filter(({ id }) => !PASSING.has(id));
+  const { release, isStuck, history, faultAtMs } = failure;
+  const hasNoSuccessor =
+    release !== undefined && isStuck && listArrivals(history, faultAtMs).length === 0;
+  const lasts = hasNoSuccessor || listLasting(failure).length > 0;
+  return lasts ? causes.filter(({ id }) => !PASSING.has(id)) : causes;
 }

@@ -16,7 +16,14 @@ export function findChangedRoute(
     lasting.some(({ placed }) => placed.route?.name === route),
   );
   if (changed === undefined) return null;
-  const { route, narrowed } = changed;
+  const { route, narrowed, lostController } = changed;
+  if (lostController !== undefined)
+    return {
+      id: "route-changed",
+      what: say`Likely cause: the release changed the class or Gateway of ${route}, so ${lostController} no longer serves it.`,
+      advice: say`Restore "ingressClassName" in an Ingress, or "parentRefs" in an HTTPRoute.`,
+      patch: "",
+    };
   const paths = abbreviateList(narrowed);
   const explanation =
     narrowed.length > 0

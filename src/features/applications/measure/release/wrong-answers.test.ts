@@ -109,3 +109,20 @@ test.each([
   const events = [{ type: "cpu.pressure", data: { fromMs: 0, toMs: 60_000, share } }];
   expect(listIds({ changes: [], errors: [SAMPLE.deadline, 20, 22, 2], events })).toBe(ids);
 });
+
+test.each([
+  ["512m", "out-of-memory"],
+  ["512Mi", ""],
+])("a successor that never starts, with a limit of %s, gives %j", (memoryLimit, ids) => {
+  const [, ...others] = upgrade(500).events ?? [];
+  const act = { op: { op: "release.change", to: "new" }, phase: "break", startedAtMs: 1000 };
+  const workloads = { added: [], removed: [], replaced: [], stuck: ["shop/web"] };
+  const evidence = { to: "new", status: "stuck", jobs: [], workloads };
+  const story = upgrade(500, {
+    changes: RECREATED.slice(0, 3),
+    errors: [SAMPLE.refused, 3, 60],
+    events: [{ type: "act", data: { ...act, ok: true, evidence } }, ...others],
+    diagnosis: { pod: "web-1", containers: [{ name: "app", memoryLimit }] },
+  });
+  expect(listIds(story, { isStuck: true })).toBe(ids);
+});

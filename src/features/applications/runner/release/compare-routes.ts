@@ -12,7 +12,9 @@ export function compareRoutes(
     const now = after.filter((rule) => rule.route === route);
     if (summarize(old) === summarize(now)) return [];
     const narrowed = old.filter((rule) => isNarrowed(rule, after)).map(({ path }) => path);
-    return [{ route, narrowed: [...new Set(narrowed)] }];
+    const [was, is] = [old, now].map(([rule]) => rule?.controllerPorts[0]?.controller.workload);
+    const isLost = now.length > 0 && was !== undefined && was !== is;
+    return [{ route, narrowed: [...new Set(narrowed)], ...(isLost && { lostController: was }) }];
   });
 }
 
