@@ -141,6 +141,7 @@ const BLOCKS_STEP: ReadonlySet<CauseId> = new Set([
   "blocking-budget",
   "never-ready",
   "missing-object",
+  "no-image",
   "crash-loop",
   "killed-by-probe",
   "out-of-memory",
@@ -157,10 +158,11 @@ function isUntested({ obstacle }: JudgedWorkload): boolean {
  * DNS, can explain its finding.
  */
 function linkToProbe(
-  { name, causes }: JudgedWorkload,
+  { name, causes, worstProbe }: JudgedWorkload,
   collected: Collected,
 ): Pick<Draft, "sufferer"> {
-  const [probe] = listWatched(collected).find(({ traits }) => traits.name === name)?.probes ?? [];
+  const probe =
+    worstProbe ?? listWatched(collected).find(({ traits }) => traits.name === name)?.probes[0];
   return probe === undefined || causes.length > 0 ? {} : { sufferer: probe };
 }
 

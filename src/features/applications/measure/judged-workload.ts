@@ -7,10 +7,12 @@ export interface JudgedWorkload extends Omit<WorkloadResult<Text>, "causes"> {
   readonly causes: readonly Cause[];
   /** Why a workload that the run needs was not tested: `because` without its advice. */
   readonly obstacle?: Text;
+  /** The probe whose result its row shows. */
+  readonly worstProbe?: string | undefined;
 }
 
 /** Converts a workload's result to its form in run.json. */
 export function recordWorkload(judged: JudgedWorkload): WorkloadResult<Text> {
-  const { obstacle: _obstacle, ...row } = judged;
+  const { obstacle: _obstacle, worstProbe: _worstProbe, ...row } = judged;
   return { ...row, causes: row.causes.map(recordCause) };
 }

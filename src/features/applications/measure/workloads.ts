@@ -97,6 +97,7 @@ export function judgeWorkloads(
       name,
       kind,
       requests: placed.map(({ request }) => request),
+      worstProbe: measurements.worst?.spec.probes[0],
       ...row,
       ...(untested.length > 0 && { untested }),
       ...explained,

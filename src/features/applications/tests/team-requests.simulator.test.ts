@@ -138,3 +138,14 @@ test("a run needs the permission to read a login's Secret", async () => {
     expect.stringContaining("login"),
   ]);
 });
+
+test("the fault's line times the same request as the headline", async () => {
+  const ended = await run(
+    "application/worker-loss",
+    WEB,
+    failWrites(SAMPLE.status5xx, (n) => n >= 10 && n < 55),
+  );
+  const { findings = [] } = printRecord(foldRun(ended.events, { head: "", problem: null }));
+  expect(ended.outcome, ended.summary).toBe("passed");
+  expect(findings.find(({ kind }) => kind === "fault")?.what).toContain(ended.row?.measured);
+});
