@@ -6,6 +6,7 @@ import {
   type ProbeName,
   readContainerSettings,
 } from "../../../core/application/container-settings.ts";
+import { isConfigFailure } from "../../../core/kube/containers/container-failure.ts";
 import { eventTimeMs, type KubeEvent, type Pod } from "../../../core/kube/objects.ts";
 import { listContainerStatuses } from "../../../core/kube/pod-status.ts";
 
@@ -94,7 +95,7 @@ function findMissingObject(pod: Pod, events: readonly KubeEvent[]): MissingObjec
   const waits = listContainerStatuses(pod).map(({ state }) => state?.waiting);
   const isUnmounted = waits.every((each) => AWAITS_VOLUMES.has(each?.reason ?? ""));
   const complaints = [
-    ...waits.filter((each) => each?.reason === "CreateContainerConfigError"),
+    ...waits.filter((each) => isConfigFailure(each?.reason ?? "")),
     ...events.filter(({ reason }) => isUnmounted && reason === "FailedMount"),
   ];
   const { kind, name, key } =
