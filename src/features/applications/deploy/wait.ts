@@ -176,7 +176,7 @@ export async function readObjects(kube: KubeClient, signal: AbortSignal): Promis
   const replicaSets = sets.items.filter(
     (set) => !isOwnedBy(set, "Deployment") && !isBeingDeleted(set),
   );
-  // An earlier run may have left a probing pod behind, which is no part of the release.
+  // An earlier run may have left a probing pod behind, and the release does not own it.
   const others = pods.items.filter(({ metadata }) => metadata.namespace !== PROBES_NAMESPACE);
   return { workloads, replicaSets, jobs: jobs.items, pods: others, areNodesReady };
 }
