@@ -10,7 +10,7 @@ import type { Destination } from "../../../probes/service/requests.ts";
 import { type Message, say } from "../../../text/say.ts";
 import type { Backend } from "./backends.ts";
 import { chooseControllerRequest, chooseRouteRequest } from "./routes/route-requests.ts";
-import type { Rule } from "./routes/rule.ts";
+import { groupRulesTo, type Rule } from "./routes/rule.ts";
 import { choosePorts, chooseServiceRequest, speaksMysql } from "./service-requests.ts";
 
 /** One way to reach a backend: a port of its Service, or a route. */
@@ -102,10 +102,7 @@ function listRouteChoices(
   rules: readonly Rule[],
   params: ServiceParams,
 ): readonly Choice[] {
-  const leading = rules.filter(({ backends }) =>
-    backends.some(({ service }) => service === backend.name),
-  );
-  return [...Map.groupBy(leading, ({ route }) => route)].map(([route, own]) => {
+  return [...groupRulesTo(backend.name, rules)].map(([route, own]) => {
     const isShared = rules.some(
       (rule) =>
         rule.route === route && rule.backends.some(({ service }) => service !== backend.name),

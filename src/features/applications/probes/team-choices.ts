@@ -23,7 +23,7 @@ import type { Backend } from "./backends.ts";
 import type { Choice } from "./choices.ts";
 import { findProtocol } from "./protocols.ts";
 import { findEntrances } from "./routes/route-requests.ts";
-import type { Rule } from "./routes/rule.ts";
+import { groupRulesTo, type Rule } from "./routes/rule.ts";
 
 /** One pod sends them all, beside the usual requests. */
 const MAX_REQUESTS = 40;
@@ -133,10 +133,7 @@ function listRoutedChoices(
 ): readonly Choice[] {
   const { isWrite, status = 200, redirectsTo, path } = request;
   if (isWrite || status >= 300 || redirectsTo !== undefined) return [];
-  const leading = rules.filter(({ backends }) =>
-    backends.some(({ service }) => service === backend.name),
-  );
-  return [...Map.groupBy(leading, ({ route }) => route).values()]
+  return [...groupRulesTo(backend.name, rules).values()]
     .flatMap((own) => findEntrances({ backend, own }, port, path, rules) ?? [])
     .slice(0, MAX_ROUTES)
     .map(({ route, entrances }): Choice => {

@@ -42,6 +42,15 @@ export interface Rule {
   }[];
 }
 
+/** Groups the rules that lead to a Service, such as "shop/web", by their route. */
+export function groupRulesTo(
+  service: string,
+  rules: readonly Rule[],
+): ReadonlyMap<string, readonly Rule[]> {
+  const leading = rules.filter(({ backends }) => backends.some((each) => each.service === service));
+  return Map.groupBy(leading, ({ route }) => route);
+}
+
 export function matchesPath({ path, match }: Rule, page: string): boolean {
   const [asked = ""] = page.split("?");
   if (match === "exact") return asked === path;
