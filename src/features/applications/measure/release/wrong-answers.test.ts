@@ -90,6 +90,14 @@ test("a pod that waits for a Secret names it", () => {
   expect(tell(story)).toMatch(/Secret shop\/hook doesn't exist. Create/);
 });
 
+test.each([
+  ["ImagePullBackOff", "no-image"],
+  ["ContainerCreating", ""],
+])("a new pod that stays in %s gives %j", (reason, ids) => {
+  const changes: Change[] = [[2, 1, "starting", { reason }]];
+  expect(listIds(upgrade(500, { changes, errors: [0, 0, 0] }))).toBe(ids);
+});
+
 test("ready pods that refuse every connection are asked about their port", () => {
   expect(listIds(upgrade(500, { errors: [SAMPLE.refused, 3, 60] }))).toBe("not-listening");
 });
