@@ -55,10 +55,9 @@ describe(
         "    upgradeFrom: [../old]\n    replaceOldImages: { registry.acme.test/notes: notes:old }\n";
       writeFileSync(
         suite,
-        readFileSync(suite, "utf8").replace(
-          / {2}playbooks:.*/s,
-          `${upgrade}  playbooks: [application/upgrade]\n`,
-        ),
+        readFileSync(suite, "utf8")
+          .replace("  target:\n", `$&${upgrade}`)
+          .replace(/ {2}playbooks:.*/s, "  playbooks: [application/upgrade]\n"),
       );
       await reader.shell("firedrill run firedrill/suite.yaml", { cwd, code: 1 });
       const lost = cli.record().workloads?.find(({ name }) => name === "shop/stand-in-postgres");
