@@ -21,6 +21,8 @@ import { type Dial, openLink } from "./link.ts";
 import { AGENT_PORT, type AgentPod, type Question, type Reply } from "./protocol.ts";
 
 const READ_EVERY_MS = 250;
+/** The verdict waits for the last samples, which are usually only milliseconds away. */
+const READ_LAST_EVERY_MS = 50;
 const REDIAL_MS = 1000;
 /** Extra time to collect the last samples, after their deadline. */
 const DRAIN_MS = 15_000;
@@ -59,6 +61,7 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
   const access = reach(context, pod);
   const link = openLink(access.dial, pod.token);
   const ending = new AbortController();
+  const stopping = new AbortController();
   const offsets: Offset[] = [];
   let request: Request | null = null;
   let stoppedMs = Number.POSITIVE_INFINITY;
@@ -116,7 +119,8 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
             Math.ceil(Math.max(first.errorMs, Math.abs(last.ms - first.ms) + last.errorMs)),
           );
         }
-        await sleep(READ_EVERY_MS, signal);
+        if (stopping.signal.aborted) await sleep(READ_LAST_EVERY_MS, signal);
+        else await bestEffort(sleep(READ_EVERY_MS, stopping.signal));
       } catch (error) {
         if (signal.aborted) break;
         problem = errorSummary(error);
@@ -142,12 +146,14 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
     },
     end: async () => {
       stoppedMs = monoMs();
+      stopping.abort();
       using limit = deadline(say`reading the last samples`, deadlineMs + DRAIN_MS);
       limit.signal.addEventListener("abort", () => ending.abort(), { once: true });
       await collecting;
     },
     [Symbol.dispose]: () => {
       ending.abort();
+      stopping.abort();
       link[Symbol.dispose]();
       access[Symbol.dispose]();
     },

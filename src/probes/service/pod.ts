@@ -35,7 +35,7 @@ const ZONE_LABEL = "topology.kubernetes.io/zone";
 /** Maximum number of candidate nodes offered to the scheduler. */
 const MAX_NODES = 50;
 export const STARTS_WITHIN_MS = 120_000;
-const UNSCHEDULABLE_AFTER_POLLS = 20;
+const UNSCHEDULABLE_AFTER_MS = 10_000;
 const RESOURCES = {
   requests: { cpu: "20m", memory: "64Mi" },
   limits: { cpu: "500m", memory: "192Mi" },
@@ -245,7 +245,7 @@ export async function awaitPod(
   image: string,
   answers: (signal: AbortSignal) => Promise<unknown>,
   signal: AbortSignal,
-  diagnose?: (pod: Pod) => void,
+  { diagnose, everyMs = 500 }: { diagnose?: (pod: Pod) => void; everyMs?: number } = {},
 ): Promise<Pod> {
   using limit = deadline(say`starting the probing pod`, STARTS_WITHIN_MS, signal);
 
@@ -265,7 +265,7 @@ export async function awaitPod(
     last = pod.status?.message ?? scheduled?.message ?? waitingReason ?? last;
     if (
       hasPodFailed(pod) ||
-      (scheduled?.status === "False" && ++unschedulable > UNSCHEDULABLE_AFTER_POLLS)
+      (scheduled?.status === "False" && ++unschedulable * everyMs > UNSCHEDULABLE_AFTER_MS)
     )
       throw createError(
         "CANARY_REFUSED",
@@ -281,15 +281,13 @@ export async function awaitPod(
       return undefined;
     }
   };
-  return await pollReads(checkPod, { everyMs: 500, signal: limit.signal }).catch(
-    (error: unknown) => {
-      if (!waitedInVain(limit, error)) throw error;
-      throw createError(
-        "TIMED_OUT",
-        say`the probing pod did not answer within ${formatDuration(STARTS_WITHIN_MS)}: ${last}`,
-      );
-    },
-  );
+  return await pollReads(checkPod, { everyMs, signal: limit.signal }).catch((error: unknown) => {
+    if (!waitedInVain(limit, error)) throw error;
+    throw createError(
+      "TIMED_OUT",
+      say`the probing pod did not answer within ${formatDuration(STARTS_WITHIN_MS)}: ${last}`,
+    );
+  });
 }
 
 /** The state of the pod's container. Throws if it will never start. */

@@ -23,6 +23,8 @@ import { randomHex } from "../../../util/random.ts";
 const REMOVE_WITHIN_MS = 3000;
 /** Outlasts the first run's guards. That run then sets its own time. */
 const EARLY_SILENCE_MS = 300_000;
+/** That pod is almost running when the run asks for it, and its cluster is disposable. */
+const EARLY_POLL_MS = 100;
 
 interface SharedPods extends AsyncDisposable {
   /** Takes the place of a run's id in their labels, so that no run's clean-up removes them. */
@@ -71,7 +73,8 @@ export function openSharedPods(target: Target, create = createPod): SharedPods {
         if (earlier === starting) {
           starting = undefined;
           const answers = (within: AbortSignal) => link.ask({ op: "clock" }, within);
-          await awaitPod(kube, earlier, probeImage(request.params), answers, signal);
+          const image = probeImage(request.params);
+          await awaitPod(kube, earlier, image, answers, signal, { everyMs: EARLY_POLL_MS });
         }
         if ((await orUnknown(takeOver(kube, earlier, link, request, signal))) === true)
           return earlier;

@@ -82,9 +82,11 @@ export async function startLedgerPod(
   const answers = async (within: AbortSignal): Promise<void> => {
     offset = await readOffset(exec, within);
   };
-  const running = await awaitPod(kube, pod, image, answers, signal, (seen) => {
-    const problem = findStartProblem(seen, image);
-    if (problem !== null) throw createError("CANARY_REFUSED", ...problem);
+  const running = await awaitPod(kube, pod, image, answers, signal, {
+    diagnose: (seen) => {
+      const problem = findStartProblem(seen, image);
+      if (problem !== null) throw createError("CANARY_REFUSED", ...problem);
+    },
   });
   return {
     node: running.spec?.nodeName ?? "",
