@@ -16,21 +16,24 @@ export function trustPage(): string {
 
 # Firedrill's promises, measured
 
-This page has the latest result for each promise, misses included. For bugs in earlier releases, see [which old passes to repeat](../guides/repeat.md).
+This page shows how we test each of Firedrill's promises, and the latest result. Goals that were missed are marked as missed. For bugs in earlier releases, see [which old passes to repeat](../guides/repeat.md).
 
 | promise | result | goal | version |
 |---|---|---|---|
 ${CLAIMS.map(summaryRow).join("\n")}
 | [Speed](#speed) | ${summarizeGoals(readResults())} | | |
 
-Run the commands below in a checkout, with \`etcd\` and \`etcdctl\` on PATH; filling a disk needs root. [CONTRIBUTING.md](../../CONTRIBUTING.md) says what other clusters need.
+A *twin* is a copy of a healthy system with one weakness added. A *starved* machine has too little CPU for the drill.
+A *blind trial* tests Firedrill on cases that it was not developed against. An AI model graded the blind trials, so their scores are model-labelled.
+
+To repeat a test, run its command in a checkout, with \`etcd\` and \`etcdctl\` on PATH. Tests that fill a disk need root. [CONTRIBUTING.md](../../CONTRIBUTING.md) says what other clusters need.
 Each result links to its details.
 
 ${CLAIMS.map(section).join("\n\n")}
 
 ## Speed
 
-[The benchmarks](../../bench/results/latest.md) have the goals and results. Their other measurements include dropped goals that were missed, such as the runner's CPU use and \`check\` on large clusters.
+[The benchmarks](../../bench/results/latest.md) list the goals for speed and their results. The count in the table above leaves out goals that were missed and then dropped, such as those for the runner's CPU use and for \`check\` on large clusters. The benchmarks still show those measurements.
 `;
 }
 
@@ -72,13 +75,17 @@ function section(claim: Claim): string {
     proofs.length === 1
       ? proofs.map((proof) => proofList(claim, proof))
       : [proofsTable(claim, proofs)];
-  return [`## ${claim.title}`, claim.how, ...results, `**Limits.** ${claim.limits}`].join("\n\n");
+  const limits = claim.limits.map((limit) => `- ${limit}`).join("\n");
+  return [`## ${claim.title}`, ...claim.how, ...results, "**Limits**", limits].join("\n\n");
 }
 
-function resultLines({ details }: Claim, { figures, failures }: Proof): readonly string[] {
+function resultLines({ details, wording }: Claim, { figures, failures }: Proof): readonly string[] {
+  const reword = (line: string): string => wording?.[line] ?? line;
   return [
-    ...figures.map((figure) => (details === undefined ? figure : figure.replaceAll(details, ""))),
-    ...failures.map((failure) => `**Missed:** ${failure.replace(/\n.*/s, "")}`),
+    ...figures
+      .map(reword)
+      .map((figure) => (details === undefined ? figure : figure.replaceAll(details, ""))),
+    ...failures.map((failure) => `**Missed:** ${reword(failure).replace(/\n.*/s, "")}`),
   ];
 }
 

@@ -4,8 +4,10 @@ export interface Claim {
   readonly title: string;
   /** Files in prove/results, keyed by cluster. */
   readonly results: Readonly<Record<string, string>>;
-  readonly how: string;
-  readonly limits: string;
+  /** The method, in paragraphs. */
+  readonly how: readonly string[];
+  /** One list item each. */
+  readonly limits: readonly string[];
   /** Makes the summary's cell from the figures of all results. The default is the first figure. */
   readonly summarize?: (figures: readonly string[]) => string;
   /** Judges a goal that the proof reports, but doesn't fail for. */
@@ -14,6 +16,8 @@ export interface Claim {
   readonly caveat?: string;
   /** Parts of figures that stay in the result's file. */
   readonly details?: RegExp;
+  /** Plain wording for recorded lines, keyed by their exact text so that a new result is shown as recorded. */
+  readonly wording?: Readonly<Record<string, string>>;
 }
 
 /** Adds up the figures' "N of M WHAT". */
@@ -35,6 +39,8 @@ function findTimingMisses(figures: readonly string[]): readonly string[] {
     .map(([, p99, goal]) => `off by ${p99} probe intervals at p99 (goal ${goal})`);
 }
 
+const GRADED_BY_MODEL = "An AI model graded the results (model-labelled).";
+
 export const CLAIMS: readonly Claim[] = [
   {
     title: "A drill fails when the weakness is there",
@@ -47,24 +53,31 @@ export const CLAIMS: readonly Claim[] = [
     summarize: (figures) => `${summarizePairs(figures)} or were refused`,
     caveat: "missed on a starved machine",
     details: / for their weakness/g,
-    how:
-      "A shipped playbook, or `rehearse-backup`, runs on real programs: once healthy, and once on a twin with a weakness from a public report. " +
-      "The first run must pass, and the twin must fail for that weakness. kind's timers and some limits are shortened.",
-    limits:
-      "Each pair counts once. On kubeadm, the count includes a twin that a guard refuses, and one that the playbook was changed to find. " +
-      "It omits an earlier attempt on kind, in which 2 of 3 healthy runs failed on a starved machine. A cluster that can't pull the probe's image gets no requests, which can hide an outage. " +
-      "A pod's loss, DNS, zones, database failovers and Velero have only simulated results. " +
-      "**Weaknesses that we haven't seen are often missed.** In four blind trials of the main drills on kubeadm, 1, 3, 3 and 2 of 6 got the right verdict with its cause, and `check` found 1, 2, 3 and 2. In the third, a member with a corrupt log never came back from its stop. In the fourth, no weakness passed, but four results lacked their cause. A fifth was cut short on a starved machine: none of its three finished cases was right, and a healthy run failed. In two more on k3s, it was 1 and 2 of 6, and `check` found 1 and none; in the last, one weakness was harmless and one had no healthy twin. These are first scores, and are model-labelled.",
+    how: [
+      "We run a shipped playbook, or `rehearse-backup`, twice against real programs. One run uses a healthy system, and must pass. The other uses a twin: the same system with one weakness, taken from a public report. The twin must fail because of that weakness. On kind, the cluster's timers and some limits are shortened.",
+    ],
+    limits: [
+      `**Weaknesses that we haven't seen are often missed.** In six complete blind trials of the main drills, between 1 and 3 of 6 cases got the right verdict with its cause. The four trials on kubeadm scored 1, 3, 3 and 2, and \`check\` found 1, 2, 3 and 2 of their weaknesses. The two on k3s scored 1 and 2, and \`check\` found 1 and none. These are the scores of first attempts. ${GRADED_BY_MODEL}`,
+      "In one of the kubeadm trials, a member with a corrupt log never came back after the drill stopped it. In another, no weakness passed, but four results didn't name their cause. One k3s trial included a harmless weakness, and a case without a healthy counterpart.",
+      "**On a machine that is starved of CPU, healthy systems can fail.** On such a machine, 2 of 3 healthy runs on kind failed; the table leaves those runs out. One more blind trial on kubeadm could not be finished on such a machine: none of its three finished cases was right, and a healthy run failed.",
+      "Each pair of runs counts once. The count for kubeadm includes one twin that a guard refuses to drill, and one twin that the playbook was changed to find.",
+      "If a cluster can't pull the image of Firedrill's probe, the probe sends no requests, which can hide an outage.",
+      "The drills for pod loss, DNS, zones, database failovers and Velero have only simulated results.",
+    ],
   },
   {
     title: "Listed playbooks find their weakness, in a simulator",
     results: { "": "detects" },
     summarize: summarizePairs,
     details: /, because it reads .*/g,
-    how: "The playbooks of `firedrill list`, and their close relatives, run at their shipped limits on a healthy model and on a twin with one weakness. CI repeats this for every commit.",
-    limits:
-      "Each weakness was chosen with the playbook in view, so this doesn't show how many weaknesses Firedrill finds. " +
-      "The three database operators share one model, and canned results stand in for the inside of a backup.",
+    how: [
+      "The playbooks that `firedrill list` shows, and their close relatives, run in a simulator with their default limits. Each playbook must pass on a healthy simulated cluster, and fail on a twin of that cluster that has one weakness. CI repeats this for every commit.",
+    ],
+    limits: [
+      "We chose each weakness with the playbook in view, so the result doesn't show what share of real weaknesses Firedrill finds.",
+      "The simulator uses one model for all three database operators.",
+      "The simulator doesn't read backups. It uses prepared results in their place.",
+    ],
   },
   {
     title: "A fault is undone, whatever happens to the runner",
@@ -80,22 +93,29 @@ export const CLAIMS: readonly Claim[] = [
     },
     summarize: (figures) => `${addUp(figures, "restored")}, in samples on single clusters`,
     caveat: "missed on a starved machine",
-    how:
-      "At an exact line of its journal, or inside `recover`, the runner gets SIGKILL, SIGTERM or Ctrl-C twice, or loses its disk space, its reports folder or its connection. " +
-      "After `recover` or the auto-undo timer, etcdctl, kubectl, `/proc` and the machines' consoles must show the cluster as it was. Then another drill has to pass.",
-    limits:
-      "These are seeded samples; two sites ran only with SIGKILL and SIGTERM. kind and SSH have half of the drills; the test suites kill the others during their hold. " +
-      "Beside other work, 9 of 26 cells on local etcd failed the check that reads take under 700 ms; the same cells pass on an idle machine. " +
-      "Losing the runner's machine is not tested here, and [some faults then stay](../guides/real-clusters.md#what-undoes-each-fault). Database drills and backup rehearsals are not covered.",
+    how: [
+      "The runner is the Firedrill process that runs a drill. We interrupt it at an exact line of its journal, or while `recover` is running. The runner gets SIGKILL, SIGTERM or Ctrl-C twice, or it loses its disk space, its reports folder or its connection. Each combination of drill, moment and interruption is one cell of a matrix.",
+      "Then `recover` or the auto-undo timer has to undo the fault. We inspect the cluster with etcdctl, kubectl, `/proc` and the machines' consoles, which must show it as it was before. Finally, another drill has to pass.",
+    ],
+    limits: [
+      "The results are random samples of the matrix, chosen by a seed. Drills across two sites were interrupted only with SIGKILL and SIGTERM.",
+      "The matrices for kind and SSH cover half of the drills. For the other drills, the test suites kill the runner while the fault is active.",
+      "A restored cluster must answer reads within 700 ms. On a machine that was busy with other work, 9 of 26 cells on local etcd failed that check. The same cells pass on an idle machine.",
+      "The loss of the runner's whole machine is not tested here, and [some faults then stay in place](../guides/real-clusters.md#what-undoes-each-fault).",
+      "Database drills and backup rehearsals are not covered.",
+    ],
   },
   {
     title: "Every crash point is restored, in a simulator",
     results: { "": "crash-simulator" },
     details: /, because it reads .*/g,
-    how: "The real runner takes the shipped playbooks through a model, and dies after each operation and each journal event, except samples and guards' findings. CI repeats this for every commit.",
-    limits:
-      "The model has no shell scripts, kernels, SSH, timers on nodes, or inside of a restore or rebuild. Only its etcd is compared with a real one. " +
-      "Undoing a restore or an upgrade loses the writes since, also if the runner dies between completing one and cancelling its timer.",
+    how: [
+      "The real runner runs the shipped playbooks against a simulated cluster. We crash the runner after each operation and after each event in its journal, except for samples and guards' findings. Each of these moments is a crash point. CI repeats this for every commit.",
+    ],
+    limits: [
+      "The simulator has no shell scripts, kernels, SSH or timers on nodes, and doesn't model what happens inside a restore or a rebuild. Only its etcd is compared with the real program.",
+      "Undoing a restore or an upgrade loses the writes that were made since. That also happens if the runner dies after it has completed the restore or upgrade, but before it has cancelled the auto-undo timer.",
+    ],
   },
   {
     title: "Times have an error bar, and loss is counted",
@@ -105,109 +125,168 @@ export const CLAIMS: readonly Claim[] = [
         "; ",
       ),
     isMissed: (figures) => findTimingMisses(figures).length > 0,
-    how: "A server drops all requests for a random time, and its log is compared with the report of a probe that asks every 100 ms. Then the runner is frozen at random, and random writes are deleted from etcd.",
-    limits:
-      "A probe can't see a recovery before its next request, so a time can be late by one interval plus that request's duration.",
+    how: [
+      "A test server drops all requests for a random time. Firedrill measures that outage with a probe that sends a request every 100 ms, and we compare its report with the server's own log. The goal is an error of at most one probe interval at the 99th percentile (p99).",
+      "We also freeze the runner at random moments, to see how it reports the time that it missed. Finally, we delete random writes from etcd, to see whether Firedrill counts them as lost.",
+    ],
+    limits: [
+      "A probe can't see a recovery until it sends its next request. A reported time can therefore be late by one probe interval, plus the duration of that request.",
+    ],
   },
   {
     title: "Reports say what a client saw",
     results: { "": "truth-kind" },
-    caveat: "an earlier run missed",
+    caveat: "can miss by chance",
     summarize: (figures) =>
       `${figures.filter((figure) => figure.includes("the client")).length} faults compared with an independent client`,
     details: /, start and end \S+ and \S+ intervals later/g,
-    how:
-      "On kind with default timers, an independent client asks two Services 20 times a second. The victim holds one's only pod, and one of the other's two pods. " +
-      "The shares of failed requests must agree within 5 points, and the first Service's outage must start and end within two probe intervals of the client's.",
-    limits:
-      "Where half of the requests fail, start and end aren't judged, and chance has caused a miss: 51 % against the client's 46 %. A client on another node sees slightly different times. " +
-      "Meshes, network policies, kept connections and reused source ports are not covered.",
+    how: [
+      "On a kind cluster with default timers, an independent client sends 20 requests a second to two Services. The node that gets the fault runs the only pod of the first Service, and one of the two pods of the second Service.",
+      "Firedrill and the client must agree on the share of failed requests within 5 percentage points. For the first Service, they must also agree on the start and the end of the outage within two probe intervals.",
+    ],
+    limits: [
+      "When about half of the requests fail, chance alone can make the two shares miss the goal. One run that is not shown above missed it, with 51 % against the client's 46 %. The start and end of such a partial outage are not judged.",
+      "A client on another node sees slightly different times.",
+      "Service meshes, network policies, connections that are kept open and reused source ports are not covered.",
+    ],
   },
   {
     title: "The application suite agrees with a client",
     results: { "": "applications" },
-    how:
-      "Public applications run once healthy and once with a weakness, beside a client that enters as users do. The goal is no false ✓ for any workload. " +
-      "Each blind trial took new applications after the previous trial's fixes. These are their first scores, and are model-labelled.",
-    limits:
-      "The images were rebuilt from packages and are not in the checkout, so no script repeats this. Outside the blind trials, we rewrote the voting app's worker, and stopped a run in which redis-ha stayed down. " +
-      "Operators, volumes bound to a node, and Ingress controllers other than Traefik and Skipper are not covered.",
+    how: [
+      "We run the application suite on public applications, once healthy and once with a weakness. An independent client reaches each application as its users would. The goal is that no workload gets a false pass (✓).",
+      `Each blind trial used different applications, on a version with fixes for the trials before it. The scores are those of first attempts. ${GRADED_BY_MODEL}`,
+    ],
+    limits: [
+      "A default page can answer while requests for data fail. Firedrill marks such a workload as partly tested, but the workload still passes unless `paths` names a better page.",
+      "The scores were not measured again after the fixes for these misses.",
+      "The applications' images were rebuilt from packages and are not in the repository, so no script repeats these trials.",
+      "Among the applications outside the blind trials, the voting app ran with a worker that we rewrote, and we stopped one run in which redis-ha stayed down.",
+      "Operators, volumes that are bound to a node, and Ingress controllers other than Traefik and Skipper are not covered.",
+    ],
+    wording: {
+      "a fourth, of two, had no false ✓ or ✗, but its passing rows were all only partly tested":
+        "a fourth trial, of two applications, had no false pass or false failure, but everything that passed was only partly tested",
+      "no patch looked harmful": "no patch that Firedrill suggested looked harmful",
+      "Unleash, Emojivoto, etcd and MinIO got a ✓ on a default page while requests for data failed. Such rows are now partly tested, and still pass unless `paths` names a better page":
+        "Unleash, Emojivoto, etcd and MinIO got a false pass, because a default page answered while requests for data failed",
+      "DockerCoins cut one request when a pod was killed after its grace period, which now earns no ✓":
+        "DockerCoins got a false pass, although one request was cut off when a pod was killed after its grace period",
+    },
   },
   {
     title: "A team's own deployment gets a verdict",
     results: { "": "drafts" },
     summarize: (figures) => figures.join("; "),
-    how:
-      "A blind trial built six teams' applications from their source, and followed only the docs. A client of its own checked each verdict. " +
-      "The goal is four of six. These are its first scores, and are model-labelled.",
-    limits:
-      "All six failed a drill, so this says little about false passes; three were then repaired, and passed the restart. The minutes leave out reading the drafts and editing them. " +
-      "ltd-keeper stayed within 15 lines only by naming its hosts and running `init` again. No case had MySQL or an ingress controller, or asked a page that reads its database.",
+    how: [
+      "In a blind trial, an AI model built six teams' applications from their source. Following only the docs, it drafted drills with `firedrill init`, edited the drafts and ran them. An independent client checked each verdict.",
+      `The goal is that four of the six applications get a true verdict within ten minutes and 15 edited lines. The scores are those of first attempts. ${GRADED_BY_MODEL}`,
+    ],
+    limits: [
+      "All six applications failed a drill, so the trial says little about false passes. Three of them passed the restart drill once they were repaired.",
+      "The ten minutes don't include the time for reading and editing the drafts.",
+      "One application, ltd-keeper, stayed within 15 lines only because the tester named its hosts and ran `init` again.",
+      "No application had MySQL or an ingress controller, and no drill requested a page that reads the application's database.",
+    ],
   },
   {
     title: "The upgrade drill agrees with a client",
     results: { "": "upgrades" },
     summarize: (figures) => figures.join("; "),
-    how:
-      "A blind trial ran public charts and bug reports once healthy and once broken, beside a client with its own requests and writes. These are its first scores, and are model-labelled. " +
-      "`.ci/full kind release-pairs` repeats eight other pairs.",
-    limits:
-      "The images were rebuilt from packages, and both tags of a chart held the same program. The bug reports were rebuilt on our own small application. " +
-      "That trial had no Helm 3, MySQL 8, SQL replicas or operators; `.ci/full releases` runs our own cases of Helm 3, MySQL 8.4 and Argo Rollouts. " +
-      "A later blind trial, of three upgrades, two backups and a ledger, got 5 of 6 right; it raised a false alarm on a folder of dumps. " +
-      "A release that changes only a ConfigMap and replaces no pod passes, with that change named as not checked.",
+    how: [
+      `A blind trial took six cases from public charts and bug reports, and ran each as a healthy upgrade and as a broken one. An independent client sent its own requests and writes meanwhile. The scores are those of first attempts. ${GRADED_BY_MODEL}`,
+      "`.ci/full kind release-pairs` repeats eight other pairs of healthy and broken upgrades.",
+    ],
+    limits: [
+      "The scores were not measured again after the fixes for these misses.",
+      "The result shows a database's pause during an upgrade, like MariaDB's, but that pause doesn't fail the drill.",
+      "If a release changes only a ConfigMap and replaces no pod, the drill passes, and lists that change as not checked.",
+      "The images were rebuilt from packages, and a chart's old and new image held the same program. The bug reports were reproduced on our own small application.",
+      "The trial had no Helm 3, MySQL 8, SQL replicas or operators. `.ci/full releases` runs our own cases for Helm 3, MySQL 8.4 and Argo Rollouts.",
+      "A separate blind trial, of three upgrades, two backups and a ledger, got 5 of 6 right. Its miss was a false alarm on a folder of database dumps.",
+    ],
+    wording: {
+      "Two Valkey servers shared a volume, and Firedrill advised `appendonly`, which doesn't help. It now advises Recreate":
+        "In the trial, two Valkey servers shared a volume, and Firedrill advised `appendonly`, which doesn't help",
+      "MariaDB passed without a word of its outage. The result now shows that pause, which fails nothing":
+        "In the trial, MariaDB passed, and the result didn't mention its outage",
+    },
   },
   {
     title: "A failed upgrade names its true cause",
     results: { "": "upgrade-causes" },
     summarize: (figures) => figures.join("; "),
-    how:
-      "A blind trial upgraded six public applications from one real version to the next, once healthy and once with a planted defect, beside a client of its own. " +
-      "It followed only the docs, and gave each application a suite with its own requests and a check. These are its first scores, and are model-labelled.",
-    limits:
-      "An earlier trial, of six heavier applications, had one false pass, one false alarm, one inconclusive result and one true cause of six. This trial followed its fixes, and those six were not run again. " +
-      "The images were rebuilt from packages, and the tester wrote most manifests. Two of the five causes named only the right object. A queue's worker is tested only by your own `check`. On a machine that is short of CPU, a timeout may still fail a healthy release.",
+    how: [
+      "In a blind trial, an AI model upgraded six public applications from one real version to the next, once healthy and once with a planted defect. An independent client used each application meanwhile.",
+      `The model followed only the docs, and gave each application a suite with its own requests and a check. The scores are those of first attempts on these applications. ${GRADED_BY_MODEL}`,
+    ],
+    limits: [
+      "**This score comes from a second trial, on lighter applications, after a first trial failed.** On six heavier applications, Firedrill had one false pass, one false alarm and one inconclusive result, and named only one true cause of six. Those six applications have not been run again with the fixes.",
+      "The score was not measured again after the fix for the miss above.",
+      "Two of the five causes that count as true named only the right object.",
+      "The images were rebuilt from packages, and the tester wrote most of the manifests.",
+      "Firedrill tests a queue's worker only if you supply your own `check`.",
+      "On a machine that is short of CPU, a timeout may fail a healthy release.",
+    ],
+    wording: {
+      "A memory limit of `512m` kept VictoriaLogs' new pod from starting, and Firedrill blamed the rollout's strategy. It now names that limit":
+        "In the trial, a memory limit of `512m` kept VictoriaLogs' new pod from starting, and Firedrill blamed the rollout's strategy",
+    },
   },
   {
     title: "Predictions agree with what Kubernetes then does",
     results: { "": "predict" },
-    caveat: "an earlier run missed",
-    how:
-      "Each seeded cluster has 3 to 9 simulated nodes, and 9 to 16 workloads with placement rules, volumes, priorities and budgets. " +
-      "`check --from` predicts the loss or drain of a node or zone, which the real controller manager and scheduler then handle.",
-    limits:
-      "We wrote the generator with the method in view, and used one release of Kubernetes. The scheduler's ties are random, so a seed doesn't repeat exactly. " +
-      "When the proof didn't wait for claims to bind, one workload was wrongly called safe; the cause is not confirmed. " +
-      "Times, webhooks, attached volumes, autoscalers, pods of equal age, the control plane's loss and zones where eviction stops are not covered.",
+    caveat: "missed in one run, for an unconfirmed reason",
+    how: [
+      "We generate random clusters from a seed. Each has 3 to 9 simulated nodes, and 9 to 16 workloads with placement rules, volumes, priorities and disruption budgets.",
+      "`check --from` predicts the loss or drain of a node or zone. Then the real controller manager and scheduler handle the same event, and we compare the outcome with the prediction.",
+    ],
+    limits: [
+      "The test waits until all volume claims are bound. In a run without that wait, one workload was wrongly called safe, which misses the goal. The cause is not confirmed.",
+      "We wrote the generator of clusters knowing how predictions work, and used only one release of Kubernetes.",
+      "The scheduler breaks ties at random, so the same seed doesn't give exactly the same result.",
+      "The test doesn't cover predicted times, webhooks, attached volumes, autoscalers, pods of equal age, the loss of the control plane, or zones where eviction stops.",
+    ],
   },
   {
     title: "The regression gate is quiet, and catches a slower election",
     results: { "": "gate" },
     caveat: "missed on a starved machine",
     summarize: ([first = ""]) => first.replace("in fives: ", ""),
-    how:
-      "`etcd/leader-crash` runs in turn with the usual election timeout and with twice that. [The gate](../guides/pull-requests.md) judges 10,000 random draws of five runs against five. " +
-      "`--count 0` repeats the draws on the stored runs.",
-    limits:
-      "On a starved machine the gate caught only 74 %: one slow run among five hides a regression, so prefer a baseline of 20. Other drills and CI runners are not covered.",
+    how: [
+      "[The regression gate](../guides/pull-requests.md) compares new runs with a baseline of earlier runs. We run `etcd/leader-crash` many times, alternating between etcd's usual election timeout and twice that timeout.",
+      "The gate then judges 10,000 random draws of five runs against five. It should stay quiet when both sides have the same timeout, and catch the doubled timeout. With `--count 0`, the command repeats the draws on the stored runs.",
+    ],
+    limits: [
+      "**On a machine that was starved of CPU, the gate caught only 74 %**, which misses the goal. One slow run in a baseline of five can hide a regression, so prefer a baseline of 20 runs.",
+      "The test doesn't cover other drills, or runs on CI machines.",
+    ],
   },
   {
     title: "The tests notice when a safety rule is gone",
     results: { "": "mutations" },
-    how:
-      "Stryker makes one small change at a time to the safety rules in `prove/mutations/scope.ts`. Such a mutant is killed if a unit test or the simulator fails or hangs. " +
-      "One that no test reaches, or that changes no behaviour, survives. Only wording is left out.",
-    limits:
-      "This is a sample, and its first score. " +
-      "Integration tests and real drills are not counted. Stryker changes no number, and removes no single call. The drills, the timing of recoveries and shell scripts are not covered.",
+    how: [
+      "The mutation tester Stryker makes one small change at a time to the safety rules that `prove/mutations/scope.ts` lists. Each changed version is called a mutant. A mutant counts as killed if a unit test or the simulator fails or hangs.",
+      "A mutant counts as surviving even if no test reaches it, or if it changes no behaviour. We leave out only the mutants that change wording.",
+    ],
+    limits: [
+      "The score comes from a sample of the mutants, and is that sample's first score.",
+      "Integration tests and real drills are not counted.",
+      "Stryker doesn't change numbers, and doesn't remove single function calls.",
+      "The code of the drills, the timing of recoveries and the shell scripts are not covered.",
+    ],
   },
   {
     title: "Damaged input gets an explanation",
     results: { "": "fuzz" },
     summarize: ([first = ""]) => first.replace(/each of .*/, "of each kind"),
-    how: "Good files are damaged at random. Firedrill may refuse them, but without a stack trace. A changed journal must not verify, and a changed snapshot must not count as intact.",
-    limits:
-      "The API's objects are damaged for `check`, not for a run. Journals whose chain was recomputed after the edit are not covered.",
+    how: [
+      "We damage valid files at random, and give them to Firedrill. Firedrill may refuse a file, but must not print a stack trace. A changed journal must fail verification, and a changed snapshot must not count as intact.",
+    ],
+    limits: [
+      "Damaged Kubernetes objects are tested only with `check`, and not during a drill.",
+      "The test doesn't cover a journal whose hash chain was recomputed after the edit.",
+    ],
   },
   {
     title: "Nothing grows over many drills",
@@ -215,17 +294,24 @@ export const CLAIMS: readonly Claim[] = [
     caveat: "too short to tell on kind",
     summarize: (figures) => `${addUp(figures, "drills passed")}, with up to 30 % of growth allowed`,
     details: /, [^,]+ (\d+) → \1(?=,|$)/g,
-    how: "One runner does four kinds of drill in turn. Memory, handles, threads, processes and files may grow by 30 %, to allow for garbage collection. Unchanged counts are left out here.",
-    limits:
-      "The run on kind is too short to tell a rise in memory from a slow leak. Drills of Kubernetes, and clusters reached by SSH, are not covered.",
+    how: [
+      "One Firedrill process runs four kinds of drill in turn, many times over. Its memory and its numbers of handles, threads, processes and files may grow by 30 %, to allow for garbage collection. The table leaves out the counts that didn't change.",
+    ],
+    limits: [
+      "The run on kind is too short to show whether its rise in memory is a slow leak.",
+      "Drills of Kubernetes, and clusters that are reached by SSH, are not covered.",
+    ],
   },
   {
     title: "Secrets stay out of reports, the terminal and arguments",
     results: { "": "secrets" },
     summarize: ([first = ""]) => first.replace(/ in \d+ files.*/, ""),
-    how: "Marked values go into a kubeconfig, a credential plugin, the environment, a parameter, private keys and a command's output. Then all that Firedrill wrote is searched.",
-    limits:
-      "A secret that a command prints bare is masked only if it has 8 characters or more and is in a variable named like `…PASSWORD`, `…TOKEN` or `…SECRET`. " +
-      "A password in a playbook or a parameter stays in a saved plan, and in the home while its undo is open; only you can read those files. Pass secrets in the environment.",
+    how: [
+      "We put recognizable values into a kubeconfig, a credential plugin, the environment, a parameter, private keys and a command's output. Then we search for those values in everything that Firedrill wrote.",
+    ],
+    limits: [
+      "If a command prints a secret on its own, Firedrill masks the secret only if it has 8 characters or more, and is in a variable with a name like `…PASSWORD`, `…TOKEN` or `…SECRET`.",
+      "A password in a playbook or a parameter stays in a saved plan. It also stays in Firedrill's home folder until the fault is undone. Only you can read those files, but it is safer to pass secrets in environment variables.",
+    ],
   },
 ];
