@@ -67,6 +67,7 @@ async function plan(io: Io, given: object): Promise<Api.PlanResult> {
   ];
   const planned = await planPlaybook(io, {
     playbook,
+    named: { playbooks: [options.playbook], set: options.set ?? {} },
     registry,
     target: resolveTarget(options),
     overrides: NO_OVERRIDES,

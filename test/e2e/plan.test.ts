@@ -56,7 +56,7 @@ test("a plan names victims, exact commands and their undo, and run --plan only r
   expect(tampered.code).toBe(5);
   expect(tampered.stderr).toContain("was changed after it was made");
 
-  const same = await cli.run(["run", "--target", "local:lab", "--plan", out, file]);
+  const same = await cli.run(["run", "--plan", out]);
   expect(same.code, same.stdout + same.stderr).toBe(0);
   expect(eventsOfType(cli.newestRun(), "act").length).toBeGreaterThan(0);
   expect(

@@ -16,6 +16,7 @@ import { isObject, parseJson } from "../../util/json.ts";
 import { hasSecretValue } from "../../util/redact.ts";
 import { emit, type Io } from "../io.ts";
 import type { SavedSuite } from "../suite-reader.ts";
+import { isPlanRequest, type PlanRequest } from "./plan-request.ts";
 
 /** Writes a plan with its digest, to be read by people and by `run --plan`. */
 export function writePlanFile(
@@ -24,13 +25,14 @@ export function writePlanFile(
   plan: Plan,
   digest: string,
   target: Pick<Target, "type" | "name" | "environment">,
+  request?: PlanRequest,
 ): void {
   const origin: PlanOrigin = {
     target: approvalTarget(target),
     plannedBy: io.user,
     plannedAt: wallNow().toISOString(),
   };
-  savePlanFile(io, file, { firedrill: "plan/v1", digest, origin, plan });
+  savePlanFile(io, file, { firedrill: "plan/v1", digest, origin, request, plan });
 }
 
 /**
@@ -53,6 +55,8 @@ export interface SavedPlan {
   readonly digest: string;
   readonly plan: Plan;
   readonly origin: PlanOrigin | null;
+  /** Absent in plans up to 0.6. */
+  readonly request?: PlanRequest | undefined;
 }
 
 /** Recomputes the digest, so that an edited file can't pass as the approved one. */
@@ -96,9 +100,14 @@ export function readPlanFile(io: Io, file: string): SavedPlan | SavedSuite {
 }
 
 function parseSavedPlan(file: Readonly<Record<string, unknown>>): SavedPlan | SavedSuite | null {
-  const { plan, origin } = file;
+  const { plan, origin, request } = file;
   if (isPlan(plan))
-    return { digest: planDigest(plan), plan, origin: isOrigin(origin) ? origin : null };
+    return {
+      digest: planDigest(plan),
+      plan,
+      origin: isOrigin(origin) ? origin : null,
+      request: isPlanRequest(request) ? request : undefined,
+    };
   return featureSuiteReaders.flatMap(({ parsePlan }) => parsePlan(file, isPlan) ?? [])[0] ?? null;
 }
 

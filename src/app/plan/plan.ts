@@ -21,6 +21,7 @@ import { specFor } from "../target/target-spec.ts";
 import { type TargetRequest, useTarget } from "../target/use-target.ts";
 import { findExperimental } from "./experimental.ts";
 import { writePlanFile } from "./plan-file.ts";
+import { describeRequest, type PlanRequest } from "./plan-request.ts";
 
 export interface PlanOptions {
   readonly playbook: LoadedPlaybook;
@@ -30,6 +31,8 @@ export interface PlanOptions {
   readonly seed: number;
   /** The file that the plan is saved to. */
   readonly out?: string | undefined;
+  /** The playbook and its parameters as the planner named them, for the saved plan. */
+  readonly named?: Pick<PlanRequest, "playbooks" | "set">;
   /** Adds what its faults on nodes are expected to do. */
   readonly predict?: boolean | undefined;
 }
@@ -51,7 +54,7 @@ export interface Planned {
  * that planning needs.
  */
 export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planned> {
-  const { registry, seed, out } = options;
+  const { registry, seed, out, named } = options;
   const print = (text: Text): void => emit(io, { type: "progress", text });
   const spec = specFor(options.playbook, registry, options.overrides, options.target.type);
   const used = await useTarget(io, options.target, spec, print, io.interrupted);
@@ -75,7 +78,8 @@ export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planne
           ])
         : [];
     const digest = planDigest(plan);
-    if (out !== undefined) writePlanFile(io, out, plan, digest, target);
+    const request = named && describeRequest(named, options.target, options.overrides);
+    if (out !== undefined) writePlanFile(io, out, plan, digest, target, request);
     const exitCode = findings.every(({ ok }) => ok) ? EXIT.passed : EXIT.refused;
     return {
       plan,

@@ -110,6 +110,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const planned = await planPlaybook(io, {
     ...asked,
     playbook: loaded,
+    named: { playbooks: named, set: setFlags(options) },
     overrides: targetOverrides(options),
   });
   printPlan(io, planned, { ...printing, named, file: loaded.file });

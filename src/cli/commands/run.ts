@@ -30,6 +30,7 @@ import {
   openWatcher,
   prepareJudges,
 } from "../run/extensions.ts";
+import { addPlanned } from "../run/planned-options.ts";
 import { APPROVAL_OPTIONS, approvalFiles, displayFlags, KEY_OPTION } from "../run-flags.ts";
 import {
   OVERRIDE_OPTIONS,
@@ -41,7 +42,7 @@ import {
 
 export const help: CommandHelp = extendHelp({
   name: "run",
-  usage: "[options] PLAYBOOK… | --plan EXERCISE",
+  usage: "[options] PLAYBOOK… | --plan FILE",
   intro:
     "Runs playbooks against a target and writes a report for each. Ctrl-C stops the run and " +
     "undoes its faults.",
@@ -53,6 +54,7 @@ export const help: CommandHelp = extendHelp({
     "Each attempt is recorded in reports/ledger.jsonl, and gets a folder with its journal, " +
     "run.json, report.html, report.md, junit.xml and ctrf.json. In GitHub Actions, the step " +
     "gets a summary and annotations. If the runner is killed, run `firedrill recover`.\n\n" +
+    "With --plan, it takes the playbook, the target and the --set values from that plan. " +
     "With the plan of a suite, it runs that exercise. Repeat the command to resume after a " +
     "stop or a crash. See docs/start/exercise.md.",
   groups: {
@@ -103,7 +105,7 @@ export const help: CommandHelp = extendHelp({
       flag: "plan",
       value: "FILE",
       description:
-        "refuse to run unless the live target still matches this plan (from: firedrill plan --out)",
+        "run this plan (from: firedrill plan --out), or refuse if the live target no longer matches it",
     },
     { flag: "blind", description: "hide the fault from the people who follow a runbook" },
     ...APPROVAL_OPTIONS,
@@ -143,6 +145,7 @@ export const help: CommandHelp = extendHelp({
       line: "firedrill run --repeat 5 --compare s3://drills/shop etcd/leader-crash",
       what: "fail if they are worse than those of the main branch",
     },
+    { line: "firedrill run --plan plan.json", what: "exactly what was planned" },
     { line: "firedrill run --plan exercise.json --step", what: "an exercise, drill by drill" },
   ],
   exitCodes: [
@@ -163,7 +166,7 @@ export const help: CommandHelp = extendHelp({
 export const bucket: BucketUser = async (options, io) => {
   const saved = await readPlanFlag(io, options);
   const suite = saved !== null && "plans" in saved ? saved : null;
-  const { type, name } = suite?.plannedFor ?? targetRequest(options);
+  const { type, name } = suite?.plannedFor ?? targetRequest(addPlanned(help, options, saved));
   return {
     writes: {
       cluster: name === null ? null : historyName(`${type ?? ""}:${name}`),
@@ -173,8 +176,9 @@ export const bucket: BucketUser = async (options, io) => {
 };
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
-  const options = parseOptions(help, args);
-  const approved = await readPlanFlag(io, options);
+  const given = parseOptions(help, args);
+  const approved = await readPlanFlag(io, given);
+  const options = addPlanned(help, given, approved);
   if (approved !== null && "plans" in approved) {
     const runner = requireBuiltIn(featureSuiteRunners, "--plan");
     return runner.run(

@@ -29,7 +29,7 @@ export function printPlan(
     const again = shellWords([...options.words(["set"]), ...options.named]);
     const next =
       planned.exitCode === EXIT.passed
-        ? nextAfterPlan(planned, options.out, again)
+        ? nextAfterPlan(planned, options, again)
         : nextAfterRefusal(options.file);
     const name = displayName({ name: plan.playbook.name, file: options.file });
     const shown = { ...plan, playbook: { ...plan.playbook, name } };
@@ -44,7 +44,7 @@ export function printPlan(
 /** Next steps after planning against a shared cluster. Empty for a disposable one. */
 function nextAfterPlan(
   { target, needsApproval }: Planned,
-  planFile: string | undefined,
+  { out: planFile, named, words }: PlanPrinting & { readonly named: readonly string[] },
   playbook: string,
 ): readonly string[] {
   if (target.environment === "disposable") return [];
@@ -53,7 +53,8 @@ function nextAfterPlan(
     return [
       `Next: write it to a file: firedrill plan --target ${where} --out plan.json ${playbook}`,
     ];
-  const run = `firedrill run --target ${where} --plan ${planFile} ${playbook}`;
+  const unplanned = [...words(["config-file"]), ...named.filter((name) => name === "-")];
+  const run = `firedrill run ${shellWords(["--plan", planFile, ...unplanned])}`;
   if (needsApproval)
     return [
       `Next: ask a second person to approve it: firedrill approve ${planFile}`,
