@@ -73,6 +73,12 @@ const RECREATE: Weakness = {
   weakness: "A rollout stops all pods first",
   weak: { prepare: (world) => recreateOnRollout(world.cluster()) },
 };
+const NEW_WEB = { releases: { new: { replaces: ["web"] } } };
+const RECREATED_RELEASE: Weakness = {
+  weakness: "A release stops all pods first",
+  healthy: { traits: NEW_WEB },
+  weak: { ...RECREATE.weak, traits: NEW_WEB },
+};
 const USUAL_PODS = { podStartMs: 8000, tolerationMs: 300_000 };
 const ONE_REPLICA: Weakness = {
   weakness: "A workload has one replica",
@@ -177,6 +183,7 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
     /policy\/engine is still down .* must pass webhook/,
   ),
   pair("application/rolling-restart", RECREATE, /stops all old pods/, "requests-served"),
+  pair("application/upgrade", RECREATED_RELEASE, /stops all old pods/, "requests-served"),
   pair("application/pod-crash", ONE_REPLICA, /demo\/cart has one replica/, "requests-back"),
   pair("application/worker-loss", ONE_REPLICA, /demo\/cart has one replica/, "requests-back"),
   pair("application/worker-drain", STRICT_BUDGET, /budget "web" of demo\/web allows no eviction/),

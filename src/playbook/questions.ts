@@ -5,6 +5,7 @@
 export const QUESTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "Workloads and nodes": {
     "suites/application": "Do requests fail when my pods are disrupted?",
+    "application/upgrade": "Does my next release fail requests or lose data?",
     "workloads/pod-loss": "Is a killed pod replaced in time?",
     "workloads/node-drain": "How long does a drain interrupt my service?",
     "node-down": "How soon do a dead node's pods run elsewhere?",

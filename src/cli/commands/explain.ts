@@ -5,10 +5,11 @@ import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { Registry } from "../../core/playbook.ts";
+import type { Playbook, Registry } from "../../core/playbook.ts";
 import { currentName, storedName } from "../../core/playbook-names.ts";
 import { experimentalNotice, playbookStability } from "../../core/stability.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
+import { describePlaybook } from "../../playbook/reference/describe-playbook.ts";
 import { defineWord } from "../../playbook/reference/glossary.ts";
 import { readShipped, type Shipped, shippedNames, suggestShipped } from "../../playbook/shipped.ts";
 import { VARIANTS } from "../../playbook/variants.ts";
@@ -36,7 +37,7 @@ export const help: CommandHelp = {
     { line: "firedrill explain spec.guards", what: "the fields of a part of the playbook" },
     {
       line: "firedrill explain etcd/leader-crash",
-      what: "a playbook that comes with Firedrill, with its text",
+      what: "a playbook that comes with Firedrill: what it breaks, measures and needs, and its YAML",
     },
   ],
   exitCodes: [
@@ -44,6 +45,9 @@ export const help: CommandHelp = {
     [2, "unknown name"],
   ],
 };
+
+/** These can't be planned, because only `run` installs an old and a new release. */
+const NEED_TWO_RELEASES = new Set(["application/upgrade", "application/rollback"]);
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
@@ -110,21 +114,32 @@ async function explainPlaybooks(
       name === currentName(subject) || storedName(name) === subject || basename(name) === subject,
   );
   if (meant.length === 0) return [];
-  return (await readShipped(SHIPPED_PLAYBOOKS, registry, meant)).map(describePlaybook);
+  const shipped = await readShipped(SHIPPED_PLAYBOOKS, registry, meant);
+  return shipped.map((each) => explainShipped(each, registry));
 }
 
-function describePlaybook({ name, title, text }: Shipped): string {
-  const next = name.startsWith("suites/")
-    ? [`Run it:  firedrill run --target kind ${name}`]
-    : [
-        `See what it would do:   firedrill plan ${name}`,
-        `Run it:                 firedrill run ${name}`,
-        `Write a copy to change: firedrill init --from ${name}`,
-      ];
+function explainShipped({ name, title, text, playbook }: Shipped, registry: Registry): string {
   return [
     `${name} (comes with Firedrill): ${title}`,
     ...experimentalNotice(playbookStability(name) === "stable" ? [] : ["this playbook"]),
-    next.join("\n"),
+    ...(playbook === undefined ? [] : describePlaybook(playbook, registry)),
+    listCommands(name, playbook).join("\n"),
+    "Its YAML:",
     text.replace(/^# yaml-language-server: .*\n/, ""),
   ].join("\n\n");
+}
+
+function listCommands(name: string, playbook: Playbook | undefined): readonly string[] {
+  if (playbook === undefined) return [`Run it:  firedrill run --target kind ${name}`];
+  const copy = `Write a copy to change: firedrill init --from ${name}`;
+  if (NEED_TWO_RELEASES.has(name))
+    return [
+      `Run it:                 firedrill run --target kind --upgrade-from ./old --deploy ./chart ${name}`,
+      copy,
+    ];
+  return [
+    `See what it would do:   firedrill plan ${name}`,
+    `Run it:                 firedrill run ${name}`,
+    copy,
+  ];
 }

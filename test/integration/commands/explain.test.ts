@@ -1,9 +1,11 @@
 // The examples that `explain` prints are generated from the schemas. Each must be valid when pasted
 // into a playbook.
 import { expect, test } from "vitest";
+import { SHIPPED_PLAYBOOKS } from "../../../src/app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../src/app/registry.ts";
 import { allFields } from "../../../src/playbook/fields.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
+import { describePlaybook } from "../../../src/playbook/reference/describe-playbook.ts";
 import {
   explainAssertion,
   explainDrill,
@@ -11,6 +13,7 @@ import {
   explanationMarkdown,
   explanationText,
 } from "../../../src/playbook/reference/explain.ts";
+import { readShipped } from "../../../src/playbook/shipped.ts";
 import { invokeCli } from "../../support/run-cli.ts";
 
 const registry = await loadRegistry();
@@ -89,4 +92,35 @@ test.each([
 ])("the word %s is explained", async (word, start) => {
   const { code, out } = await invokeCli(import.meta.dirname, "explain", word);
   expect([code, out.slice(0, start.length)]).toEqual([0, start]);
+});
+
+test("a playbook is explained in words before its YAML", async () => {
+  const { out } = await invokeCli(import.meta.dirname, "explain", "kubernetes/restore");
+  const [words = ""] = out.replaceAll(/\s+/g, " ").split("apiVersion:");
+  for (const fact of [
+    "Lose all data and restore it Kills every member",
+    "WARNING: data that was written before the fault may be lost.",
+    "At most 60 s of writes may be lost.",
+    "At most 10 % of the requests may fail",
+    "marked as disposable or staging.",
+    "At least 3 etcd members.",
+    "able to restore all of etcd from a snapshot.",
+    "rto (5m): ",
+  ])
+    expect(words).toContain(fact);
+});
+
+test("every shipped playbook says what it measures and needs", async () => {
+  for (const { name, playbook } of await readShipped(SHIPPED_PLAYBOOKS, registry)) {
+    if (playbook === undefined) continue;
+    const words = describePlaybook(playbook, registry).join("\n");
+    expect(words, name).toMatch(/What it does:\n[^]+What it measures:\n[^]+What it needs:\n/);
+    expect(words, name).not.toMatch(/\b(undefined|NaN)\b|\[object/);
+  }
+});
+
+test("the upgrade is shown with the flags that it can't run without", async () => {
+  const { out } = await invokeCli(import.meta.dirname, "explain", "application/upgrade");
+  expect(out).toContain("firedrill run --target kind --upgrade-from ./old --deploy ./chart");
+  expect(out).not.toContain("firedrill plan");
 });
