@@ -92,20 +92,22 @@ runs:
         echo "source=$source" >>"$GITHUB_OUTPUT"
         echo "jobs-node=$(command -v node)" >>"$GITHUB_OUTPUT"
         echo "image=$(printf %s "$NODE_IMAGE" | sha256sum | cut -c1-16)" >>"$GITHUB_OUTPUT"
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
-    - uses: actions/cache@v4
+        # It would otherwise cache the job's own packages, and fail if they have no lock file.
+        package-manager-cache: false
+    - uses: actions/cache@v6
       with:
         path: ${{ runner.temp }}/firedrill/dist
         key: firedrill-dist-${{ steps.keys.outputs.source }}
     - if: inputs.target == 'kind'
-      uses: actions/cache@v4
+      uses: actions/cache@v6
       with:
         path: ${{ runner.temp }}/firedrill-kind
         key: firedrill-kind-${{ runner.arch }}-${{ inputs.kind-version }}-${{ steps.keys.outputs.image }}
     - if: inputs.target == 'local'
-      uses: actions/cache@v4
+      uses: actions/cache@v6
       with:
         path: ~/.cache/firedrill
         key: firedrill-programs-${{ runner.arch }}-${{ steps.keys.outputs.source }}
@@ -227,13 +229,13 @@ runs:
       shell: bash
       run: FIREDRILL_HOME=$RUNNER_TEMP/firedrill-home node "$RUNNER_TEMP/firedrill/bin/firedrill.js" down --all --force
     - if: (failure() || cancelled()) && inputs.target == 'kind' && inputs.artifact != ''
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: logs-${{ inputs.artifact }}
         path: ${{ runner.temp }}/firedrill-logs
         if-no-files-found: ignore
     - if: always() && inputs.artifact != '' && !contains(inputs.reports, '://')
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
         path: ${{ inputs.reports }}

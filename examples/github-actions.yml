@@ -20,7 +20,7 @@ jobs:
       matrix:
         kubernetes: [v1.33.4, v1.34.0]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./
         with:
           playbooks: ${{ github.event.schedule == '17 4 1 1,4,7,10 *' && 'suites/quarterly' || 'suites/weekly' }}
@@ -33,10 +33,10 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with: { pattern: firedrill-*, path: jobs }
       - run: npm ci
       - run: npx --no firedrill report merge all jobs
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: all-drills, path: all }

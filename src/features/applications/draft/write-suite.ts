@@ -101,7 +101,7 @@ export interface JobPlan {
 
 export function writeGithubJob({ commands, suite, config }: JobPlan): string {
   const steps = [
-    { uses: "actions/checkout@v4" },
+    { uses: "actions/checkout@v7" },
     ...commands.map((run) => ({ run })),
     { uses: "OWNER/firedrill@VERSION", with: { playbooks: suite, config } },
   ];
