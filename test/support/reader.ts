@@ -123,7 +123,9 @@ export function createReader(
     async (page, part, options) => {
       const commands = selectCommands(page, part, scope);
       // `bash -e` ignores a failure on the left of &&.
-      const script = commands.join(` || exit ${ENDED_EARLY}\n`);
+      const script = commands
+        .join(` || exit ${ENDED_EARLY}\n`)
+        .replaceAll(` & || exit ${ENDED_EARLY}`, " &");
       const output = await shell(substitute(script, options?.values), options);
       for (const command of commands) succeeded.add(`${page}: ${command}`);
       return output;
