@@ -29,7 +29,7 @@ import { chartValuesSchema } from "./chart-values.ts";
 import { DRILL_FOLDERS } from "./drill-folders.ts";
 import { joinedFiles } from "./features/join.ts";
 import { probeTraitsTable } from "./probe-traits-table.ts";
-import { fillShortTable } from "./stability-tables.ts";
+import { fillShortLists } from "./stability-tables.ts";
 import { trustPage } from "./trust-page.ts";
 import { versionsPage } from "./versions-page.ts";
 
@@ -48,7 +48,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
     ["schema/config.schema.json", `${JSON.stringify(configJsonSchema(), null, 2)}\n`],
     ["charts/firedrill/values.schema.json", chartValuesSchema()],
     ["bench/results/latest.md", benchmarksPage(readResults())],
-    ["README.md", fillShortTable(readText("README.md") ?? "")],
+    ["README.md", fillShortLists(readText("README.md") ?? "")],
     ["docs/explanation/trust.md", trustPage()],
     [`${GENERATED_DIR}/versions.md`, versionsPage(readText(`${GENERATED_DIR}/versions.md`) ?? "")],
     [`${GENERATED_DIR}/drills.md`, drillsPage(registry)],

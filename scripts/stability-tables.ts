@@ -1,15 +1,24 @@
-// Turns src/core/stability.ts into the README's short table and the reference's full ones.
+// Turns src/core/stability.ts into the README's two lists and the reference's full tables.
 import { type Evidence, type Experimental, STABILITY } from "../src/core/stability.ts";
 import { table } from "./markdown-table.ts";
 
 const START = "<!-- tested: generated -->\n";
 const END = "<!-- /tested -->";
 
-export function fillShortTable(readme: string): string {
-  const cell = (entries: readonly Evidence[]): string =>
-    entries.flatMap(({ short }) => short ?? []).join(", ");
-  const rows = STABILITY.map((each) => [each.area, cell(each.stable), cell(each.experimental)]);
-  return fill(readme, table(["area", "run for real", "follows documentation only"], rows));
+export function fillShortLists(readme: string): string {
+  const list = (pick: (area: (typeof STABILITY)[number]) => readonly Evidence[]): string =>
+    STABILITY.map((area) =>
+      pick(area)
+        .flatMap(({ short }) => short ?? [])
+        .join(", "),
+    ).join("; ");
+  return fill(
+    readme,
+    [
+      `- **Run for real:** ${list(({ stable }) => stable)}.`,
+      `- **Never run, and written from documentation only:** ${list(({ experimental }) => experimental)}.`,
+    ].join("\n"),
+  );
 }
 
 export function fillFullTables(page: string): string {
