@@ -16,7 +16,7 @@ export function trustPage(): string {
 
 # Firedrill's promises, measured
 
-This page shows how we test each of Firedrill's promises, and the latest result. Goals that were missed are marked as missed. For bugs in earlier releases, see [which old passes to repeat](../guides/repeat.md).
+This page shows how we test each of Firedrill's promises, and the latest result. Goals that were missed are marked as missed. For bugs in earlier releases, see [which old passes to repeat](../reference/old-passes.md).
 
 | promise | result | goal | version |
 |---|---|---|---|

@@ -101,7 +101,7 @@ export const CLAIMS: readonly Claim[] = [
       "The results are random samples of the matrix, chosen by a seed. Drills across two sites were interrupted only with SIGKILL and SIGTERM.",
       "The matrices for kind and SSH cover half of the drills. For the other drills, the test suites kill the runner while the fault is active.",
       "A restored cluster must answer reads within 700 ms. On a machine that was busy with other work, 9 of 26 cells on local etcd failed that check. The same cells pass on an idle machine.",
-      "The loss of the runner's whole machine is not tested here, and [some faults then stay in place](../guides/real-clusters.md#what-undoes-each-fault).",
+      "The loss of the runner's whole machine is not tested here, and [some faults then stay in place](../reference/auto-undo.md#what-undoes-each-fault).",
       "Database drills and backup rehearsals are not covered.",
     ],
   },
@@ -254,7 +254,7 @@ export const CLAIMS: readonly Claim[] = [
     caveat: "missed on a starved machine",
     summarize: ([first = ""]) => first.replace("in fives: ", ""),
     how: [
-      "[The regression gate](../guides/pull-requests.md) compares new runs with a baseline of earlier runs. We run `etcd/leader-crash` many times, alternating between etcd's usual election timeout and twice that timeout.",
+      "[The regression gate](../guides/slower-recovery.md) compares new runs with a baseline of earlier runs. We run `etcd/leader-crash` many times, alternating between etcd's usual election timeout and twice that timeout.",
       "The gate then judges 10,000 random draws of five runs against five. It should stay quiet when both sides have the same timeout, and catch the doubled timeout. With `--count 0`, the command repeats the draws on the stored runs.",
     ],
     limits: [

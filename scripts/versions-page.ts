@@ -60,7 +60,7 @@ Not all of these were run: see [what was run on what](#what-was-run-on-what).
 
 ## Downloads
 
-Firedrill [downloads a program](../start/install.md#programs-that-firedrill-starts) that the machine
+Firedrill [downloads a program](../reference/environment.md#programs-that-firedrill-starts) that the machine
 lacks, and checks it against a pinned checksum. It takes the bold version unless it needs another.
 
 ${table(["program", "version", "for"], downloads)}

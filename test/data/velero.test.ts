@@ -277,13 +277,9 @@ describe("Velero", needs(whyNoVelero), () => {
     onTestFinished(() => set("ReadWrite", usual));
     const before = liveState();
     const values = { nightly: `${run}-good` };
-    const output = await createReader(cli).runLine(
-      "docs/guides/database-backups.md",
-      "velero://schedule/",
-      {
-        values,
-      },
-    );
+    const output = await createReader(cli).runLine("docs/guides/velero.md", "velero://schedule/", {
+      values,
+    });
     expect(liveState()).toBe(before);
     expect(problems(cli), output).toEqual([]);
     const things = restoredCopies(cli.record())[0]?.things.map(({ what, state, note }) =>
@@ -306,7 +302,7 @@ describe("Velero", needs(whyNoVelero), () => {
 
   test("a rehearsal restores only the namespaces that it is given", async () => {
     await using cli = await startVeleroLab();
-    await createReader(cli).runLine("docs/guides/database-backups.md", "--namespaces", {
+    await createReader(cli).runLine("docs/guides/velero.md", "--namespaces", {
       values: { BACKUP: `${run}-good` },
     });
     const restored = restoredCopies(cli.record())[0]?.things.flatMap(({ what, state }) =>

@@ -49,10 +49,10 @@ test("the guide's commands sign a run into a bucket, and index, verify and pack 
   await using cli = tempCli();
   using bucket = await fakeBucket();
   const reader = createReader(cli, { ...bucket.env, FIREDRILL_SEND_WITHIN: "1m" });
-  await reader.runLine("docs/guides/fleet.md", "keys init");
+  await reader.runLine("docs/guides/reports-in-a-bucket.md", "keys init");
   // This playbook has no time limit for a busy machine to miss.
   const own = cli.file("flag.yaml", flagPlaybook());
-  await reader.runLine("docs/guides/fleet.md", "firedrill run", {
+  await reader.runLine("docs/guides/reports-in-a-bucket.md", "firedrill run", {
     values: { "etcd/leader-crash": own },
   });
   const { run } = (
@@ -60,15 +60,20 @@ test("the guide's commands sign a run into a bucket, and index, verify and pack 
       String([...bucket.objects].find(([key]) => key.endsWith("/run.json"))?.[1]),
     ) as RunRecord
   ).run;
-  await reader.runLine("docs/guides/fleet.md", "firedrill report index s3://drills/fleet");
+  await reader.runLine(
+    "docs/guides/reports-in-a-bucket.md",
+    "firedrill report index s3://drills/fleet",
+  );
   const [, cluster = ""] =
     /^clusters\/(.+)\.json$/m.exec([...bucket.objects.keys()].join("\n")) ?? [];
-  await reader.runLine("docs/guides/fleet.md", "--cluster", { values: { shop: cluster } });
+  await reader.runLine("docs/guides/reports-in-a-bucket.md", "--cluster", {
+    values: { shop: cluster },
+  });
   for (const page of ["index.html", `cluster-${cluster}.html`])
     expect.soft(String(bucket.objects.get(page)), page).toContain(run);
   expect
     .soft(
-      await reader.runLine("docs/guides/fleet.md", "report verify", {
+      await reader.runLine("docs/guides/reports-in-a-bucket.md", "report verify", {
         values: { "7f3a9c": run.slice(-6) },
       }),
     )
@@ -76,13 +81,13 @@ test("the guide's commands sign a run into a bucket, and index, verify and pack 
   const quarter = `${run.slice(0, 4)}Q${Math.ceil(Number(run.slice(4, 6)) / 3)}`;
   expect
     .soft(
-      await reader.runLine("docs/guides/fleet.md", "report pack", {
+      await reader.runLine("docs/guides/reports-in-a-bucket.md", "report pack", {
         values: { "2026Q4": quarter },
       }),
     )
     .toMatch(/\b1 run\b/);
   expect
-    .soft(await reader.runLine("docs/guides/fleet.md", "overdue"))
+    .soft(await reader.runLine("docs/guides/reports-in-a-bucket.md", "overdue"))
     .toContain("1 of 1 cluster passed");
 });
 

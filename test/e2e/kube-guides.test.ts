@@ -68,7 +68,7 @@ describe("the guides", needs(missing), () => {
       desk.runLine("docs/guides/readiness.md", "firedrill check", { code: 1 }),
       desk.runLine("docs/guides/readiness.md", "check --target cluster:prod", { code: 1 }),
       desk.runLine("docs/guides/readiness.md", "local:lab", ofLab),
-      desk.runLine("docs/guides/readiness.md", "--write-baseline", { code: 1 }),
+      desk.runLine("docs/guides/check-in-ci.md", "--write-baseline", { code: 1 }),
     ]);
     for (const [index, rule] of [
       "backup-age",
@@ -77,7 +77,7 @@ describe("the guides", needs(missing), () => {
       "backup-age",
     ].entries())
       expect(outputs[index]).toContain(rule);
-    await desk.runBlock("docs/guides/readiness.md", "rbac --check");
+    await desk.runBlock("docs/guides/check-in-ci.md", "rbac --check");
     await desk.shell(`kubectl config set-credentials checker --token "$(kubectl -n firedrill create token checker)"
       kubectl config set-context prod --user checker`);
     // These findings depend on the machine's speed.
@@ -85,14 +85,14 @@ describe("the guides", needs(missing), () => {
       (rule) => `  - { finding: ${rule}*, until: 2999-01-01, by: test, why: test }\n`,
     );
     desk.cli.file("accepted.yaml", desk.read("accepted.yaml") + speeds.join(""));
-    await desk.runBlock("docs/guides/readiness.md", "--sarif");
+    await desk.runBlock("docs/guides/check-in-ci.md", "--sarif");
     for (const name of ["accepted.yaml", "check.html", "check.sarif", "check.xml"])
       expect(desk.read(name), name).toContain("backup-age");
   });
 
   test("a drill confirms the prediction in its plan, and the printed role is enough to predict", async () => {
     await using desk = openDesk("prod");
-    const drill = await desk.runBlock("docs/guides/readiness.md", "plan --predict", {
+    const drill = await desk.runBlock("docs/guides/test-a-prediction.md", "plan --predict", {
       env: { FIREDRILL_HOME: lab.cli.home },
       values: { "kind:lab": "local:lab" },
     });
@@ -101,28 +101,28 @@ describe("the guides", needs(missing), () => {
     expect(report).toMatch(/front\/deployment\/web.*confirmed/);
 
     await desk.shell("kubectl label nodes --all --overwrite topology.kubernetes.io/zone=a");
-    await desk.runBlock("docs/guides/readiness.md", "rbac --predict");
+    await desk.runBlock("docs/guides/predict-node-loss.md", "rbac --predict");
     await desk.shell(`kubectl config set-credentials predictor --token "$(kubectl -n firedrill create token predictor)"
       kubectl config set-context prod --user predictor`);
-    await desk.runLine("docs/guides/readiness.md", "kubectl get pods");
+    await desk.runLine("docs/guides/predict-node-loss.md", "kubectl get pods");
     const outputs = [
-      await desk.runLine("docs/guides/readiness.md", "losses.html", { code: 1 }),
-      await desk.runLine("docs/guides/readiness.md", "--from", { code: 1 }),
+      await desk.runLine("docs/guides/predict-node-loss.md", "losses.html", { code: 1 }),
+      await desk.runLine("docs/guides/predict-node-loss.md", "--from", { code: 1 }),
     ];
     for (const output of outputs)
       expect(output).toContain("If zone a is lost, front/deployment/web");
     expect(desk.read("losses.html")).toContain("What each loss would do");
-    expect(await desk.runLine("docs/guides/readiness.md", "--drain node")).not.toContain(
+    expect(await desk.runLine("docs/guides/predict-node-loss.md", "--drain node")).not.toContain(
       "Not checked",
     );
   });
 
   test("an account with the printed roles may plan its playbooks, and may not read Secrets", async () => {
     await using desk = openDesk("staging", "shop");
-    await desk.runBlock("docs/guides/real-clusters.md", "target add shop");
+    await desk.runBlock("docs/guides/rbac.md", "target add shop");
     expect(desk.read("firedrill.config.yaml")).toContain("context: shop");
-    await desk.runBlock("docs/guides/real-clusters.md", "> roles.yaml");
-    await desk.runBlock("docs/guides/real-clusters.md", "target add drills");
+    await desk.runBlock("docs/guides/rbac.md", "> roles.yaml");
+    await desk.runBlock("docs/guides/rbac.md", "target add drills");
     await desk.shell("firedrill plan --target cluster:drills pod-kill --set namespace=front");
     expect(await desk.shell("kubectl --context staging-drills get secrets", { code: 1 })).toContain(
       "serviceaccount:firedrill:runner",
@@ -134,14 +134,14 @@ describe("the guides", needs(missing), () => {
     const engine = { "NAMESPACE/NAME": "front/web" };
     const expectGranted = (who: string) =>
       vi.waitFor(() => desk.shell(`kubectl auth can-i patch deployment/web -n front ${who}`), WAIT);
-    await desk.runLine("docs/guides/managed.md", "--group firedrill", { values: engine });
+    await desk.runLine("docs/guides/cloud-identity.md", "--group firedrill", { values: engine });
     await expectGranted("--as ada --as-group firedrill");
-    await desk.runLine("docs/guides/managed.md", "--user EMAIL", {
+    await desk.runLine("docs/guides/cloud-identity.md", "--user EMAIL", {
       values: { ...engine, EMAIL: "ada@example.com" },
     });
     await expectGranted("--as ada@example.com");
     const group = "0d0a6c9e-5f2c-481b-9e00-7f3a9c000000";
-    await desk.runLine("docs/guides/managed.md", "--group GROUP_OBJECT_ID", {
+    await desk.runLine("docs/guides/cloud-identity.md", "--group GROUP_OBJECT_ID", {
       values: { ...engine, GROUP_OBJECT_ID: group },
     });
     await expectGranted(`--as ada --as-group ${group}`);
@@ -170,7 +170,7 @@ describe("the guides", needs(missing), () => {
     });
     expect(answer("right")).toBe("yes");
     bucket.objects.set("etcd/etcd.db", readFileSync(join(desk.cli.dir, "plain", "etcd.db")));
-    await desk.runBlock("docs/guides/backups.md", "--against", {
+    await desk.runBlock("docs/guides/etcd-backups.md", "--against", {
       values: { "s3://backups": bucket.url },
       env: bucket.env,
     });
@@ -178,7 +178,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(
       "age-keygen -o ~/backup.key; age -e -i ~/backup.key -o sealed/etcd.db.age plain/etcd.db",
     );
-    await desk.runLine("docs/guides/backups.md", "--fetch 'age", {
+    await desk.runLine("docs/guides/backup-storage.md", "--fetch 'age", {
       values: { "/var/backups/etcd": "sealed" },
     });
     expect(answer("whole")).toBe("yes");
@@ -196,7 +196,7 @@ describe("the guides", needs(missing), () => {
       desk.runBlock("docs/guides/approvals.md", "firedrill run"),
       vi.waitFor(
         async () =>
-          expect(await desk.runBlock("docs/guides/approvals.md", "describe lease")).toContain(
+          expect(await desk.runBlock("docs/guides/stop-a-drill.md", "describe lease")).toContain(
             "A drill is running",
           ),
         WAIT,
@@ -225,7 +225,7 @@ describe("the guides", needs(missing), () => {
     };
     desk.cli.file("suite.yaml", JSON.stringify({ ...suite, spec: { playbooks: ["dns.yaml"] } }));
     const tomorrow = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10);
-    await desk.runBlock("docs/guides/fleet.md", "firedrill approve", {
+    await desk.runBlock("docs/guides/fleet-production.md", "firedrill approve", {
       values: { "2027-01-11": tomorrow },
     });
     expect(desk.read("approvals/shop.approval.json")).toContain(`${tomorrow}T14:00`);

@@ -57,7 +57,7 @@ beforeAll(async () => expect(await cli.run(["up", "--name", "lab"])).toMatchObje
 afterAll(() => cli[Symbol.asyncDispose]());
 
 test("a run needs no open page", async () => {
-  const output = await createReader(cli).runLine("docs/start/exercise.md", "--web", {
+  const output = await createReader(cli).runLine("docs/guides/live-page.md", "--web", {
     values: { "etcd/leader-crash": short },
   });
   expect(output).toContain("To watch only: http://127.0.0.1:");

@@ -88,7 +88,9 @@ test("a Kubernetes backup is booted, decrypted, reported and deleted, and a miss
     "/etc/kubernetes/enc/enc.yaml": config,
     "/var/backups/etcd/snapshot.db": backup,
   };
-  await createReader(cli).runBlock("docs/guides/backups.md", "--encryption-config", { values });
+  await createReader(cli).runBlock("docs/guides/etcd-backups.md", "--encryption-config", {
+    values,
+  });
   const [step] = cli.record().steps;
   expect(step?.effect?.backup?.answers.map(({ answer }) => answer)).toEqual([
     "yes",

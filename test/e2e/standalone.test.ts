@@ -103,7 +103,7 @@ describe("with PostgreSQL", needs(whyNoPostgres), () => {
     await using cli = tempCli();
     cli.file("database-failover.yaml", withDataLedger());
     await createReader(cli, withoutEtcd(cli).options.env).runBlock(
-      "docs/guides/data.md",
+      "docs/guides/standalone-database.md",
       "--standalone",
     );
     expect(cli.record()).toMatchObject({

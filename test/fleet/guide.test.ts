@@ -84,7 +84,7 @@ test(
       .filter(({ outcome }) => outcome === "passed")
       .map(({ playbook }) => playbook);
     expect(passed.toSorted(), output).toEqual(["coredns-outage", "pod-kill"]);
-    expect(await reader.runBlock("docs/guides/fleet.md", "helm template")).toContain(
+    expect(await reader.runBlock("docs/guides/overdue-drills.md", "helm template")).toContain(
       "alert: FiredrillDrillOverdue",
     );
 

@@ -64,12 +64,12 @@ describe("a new cluster for each command", ready, () => {
       expect(readFileSync(join(cli.newestRun(), "report.md"), "utf8")).toContain(patch);
       await reader.runBlock("docs/guides/pull-requests.md", "values.yaml.orig chart", { cwd });
 
-      const upgrade = await reader.runBlock("docs/guides/pull-requests.md", "cp -r chart old", {
+      const upgrade = await reader.runBlock("docs/guides/upgrades.md", "cp -r chart old", {
         cwd,
         code: 1,
       });
       expect(upgrade.replace(/\s+/g, " ")).toMatch(/Likely cause: .*port 80/);
-      await reader.runBlock("docs/guides/pull-requests.md", "[80, 8080]", { cwd });
+      await reader.runBlock("docs/guides/upgrades.md", "[80, 8080]", { cwd });
     } finally {
       await cli.run(["down", "--all", "--force"]);
     }

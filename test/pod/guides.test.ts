@@ -105,7 +105,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
       docker exec ${plane} rm /var/lib/etcd/backup.db
       docker cp ${plane}:/etc/kubernetes/pki .`);
     const values = { "/mnt/safe/pki": "pki", "/var/backups/etcd": "daily" };
-    await reader.runBlock("docs/guides/backups.md", "--kit", { values });
+    await reader.runBlock("docs/guides/etcd-backups.md", "--kit", { values });
     expect(JSON.stringify(cli.record().steps[0]?.effect?.backup)).toContain("match this snapshot");
 
     using _volume = offerVolume({ kubeconfig: KUBECONFIG, workers });
@@ -125,7 +125,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
       "--for=jsonpath={.status.phase}=Bound",
       "--timeout=120s",
     );
-    await reader.runBlock("docs/guides/backups.md", "pvc://");
+    await reader.runBlock("docs/guides/backup-storage.md", "pvc://");
     expect(cli.record().steps[0]?.effect?.backup?.source).toBe(
       "pvc://backups/etcd/daily/backup.db",
     );
@@ -137,7 +137,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
   test("a kubelet is stopped through a pod", async () => {
     await using cli = tempCli();
     spreadPods();
-    await createAdministrator(cli).runBlock("docs/guides/managed.md", "target inspect", {
+    await createAdministrator(cli).runBlock("docs/guides/nodes-without-ssh.md", "target inspect", {
       values: { front: "cart" },
     });
     expect(cli.record().steps[0]).toMatchObject({

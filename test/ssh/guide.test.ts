@@ -33,7 +33,7 @@ test(
         effect: { proved: true },
       });
 
-      const sudoers = await reader.runBlock("docs/guides/real-clusters.md", "--sudoers");
+      const sudoers = await reader.runBlock("docs/guides/rbac.md", "--sudoers");
       expect(sudoers).toMatch(/^ops .*NOPASSWD: \/bin\/sh/m);
       await reader.shell(
         `ssh ${hosts[0]} /usr/sbin/visudo -cf - < ${cli.file("sudoers", sudoers)}`,

@@ -1,4 +1,4 @@
-// Picks the steps out of an outline. docs/guides/runbooks.md states the rules.
+// Picks the steps out of an outline. docs/reference/runbooks.md states the rules.
 import type { LeftOut, Runbook, RunbookStep } from "../../core/runbook/document.ts";
 import { type Fence, leaveOut } from "./fence.ts";
 import { CHEAT_SHEET, NOTES, RECAP } from "./note-titles.ts";

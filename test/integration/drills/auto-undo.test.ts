@@ -1,5 +1,5 @@
 // Lists what undoes each drill on real machines when the runner is gone.
-// docs/guides/real-clusters.md has the same list for users.
+// docs/reference/auto-undo.md has the same list for users.
 import { expect, test } from "vitest";
 import type { AutoUndo, Plan, PlannedStep } from "../../../src/core/plan.ts";
 import { renderPlan } from "../../../src/report/plan-text.ts";

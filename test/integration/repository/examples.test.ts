@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { globSync } from "tinyglobby";
 import { expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { loadRegistry } from "../../../src/app/registry.ts";
@@ -21,9 +22,8 @@ const examples = readdirSync(join(root, "examples")).filter((name) => name.endsW
 const pages = [
   "README.md",
   "docs/reference/targets.md",
-  "docs/guides/backups.md",
-  "docs/guides/fleet.md",
-  "docs/guides/real-clusters.md",
+  // The reader of second-site.md runs copies of playbooks, which the checkout doesn't have.
+  ...globSync("docs/{guides,start}/*.md", { cwd: root, ignore: "**/second-site.md" }),
   "kind-configs/README.md",
   "playbooks/README.md",
   "examples/README.md",
@@ -66,7 +66,7 @@ async function parseCommandLine(argv: readonly string[]): Promise<ReturnType<typ
   const flags = new Set(help.options.map(({ flag }) => flag));
   if (flags.has("target")) parseTarget(options.text("target"));
   const config = flags.has("config") ? options.text("config") : undefined;
-  if (config !== undefined && !/[/$]/.test(config)) configFile(config, root);
+  if (config !== undefined && !/[/$]|\.yaml$/.test(config)) configFile(config, root);
   return options;
 }
 

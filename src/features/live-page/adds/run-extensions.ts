@@ -8,7 +8,7 @@ export const runExtensions: readonly RunExtension[] = [
         {
           flag: "web",
           description:
-            "serve a live page on this machine, to share on a call; see docs/start/exercise.md",
+            "serve a live page on this machine, to share on a call; see docs/guides/live-page.md",
         },
       ],
     },

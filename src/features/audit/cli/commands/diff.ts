@@ -31,7 +31,7 @@ export const help: CommandHelp = {
     "a quarter has too few runs for averages.\n\n" +
     "With --fail-on regression, A is the folder or bucket with the runs of the main branch, " +
     "and B the one with the new runs, or one of those runs. All repetitions are compared by a " +
-    "rank test. See docs/guides/pull-requests.md.",
+    "rank test. See docs/guides/slower-recovery.md.",
   groups: { "Regression gate": MODE_OPTIONS.map(({ flag }) => flag) },
   options: [
     reportsOption("where to read reports"),

@@ -7,7 +7,7 @@ import type { IndexModel } from "./model.ts";
 
 /**
  * The index as JSON, one attempt per line for easy diffing. Documented in
- * docs/guides/history.md.
+ * docs/reference/history.md.
  */
 export function indexJson(model: IndexModel): string {
   const { asOf, generatedFrom, problems, histories, findings, coverage, leftBroken } = model;

@@ -1,5 +1,5 @@
 // Every measured objective over time, one point per run and objective. The format is stable and
-// documented in docs/guides/history.md.
+// documented in docs/reference/history.md.
 
 import type { Message, Text } from "../../../../text/say.ts";
 import type { PlaybookHistory } from "./history.ts";

@@ -52,7 +52,7 @@ export const help: CommandHelp = {
     { line: "firedrill overdue s3://drills/fleet", what: "see what needs attention" },
     {
       line: "firedrill overdue --push http://pushgateway:9091 s3://drills/fleet",
-      what: "for the alarms in docs/guides/fleet.md",
+      what: "for the alarms in docs/guides/overdue-drills.md",
     },
   ],
   exitCodes: [
