@@ -6,17 +6,16 @@ const START = "<!-- tested: generated -->\n";
 const END = "<!-- /tested -->";
 
 export function fillShortLists(readme: string): string {
-  const list = (pick: (area: (typeof STABILITY)[number]) => readonly Evidence[]): string =>
-    STABILITY.map((area) =>
-      pick(area)
-        .flatMap(({ short }) => short ?? [])
-        .join(", "),
-    ).join("; ");
+  const list = (kind: "stable" | "experimental"): string =>
+    STABILITY.map((each) => {
+      const entries: readonly Evidence[] = each[kind];
+      return `*${each.area}:* ${entries.flatMap(({ short }) => short ?? []).join(", ")}.`;
+    }).join(" ");
   return fill(
     readme,
     [
-      `- **Run for real:** ${list(({ stable }) => stable)}.`,
-      `- **Never run, and written from documentation only:** ${list(({ experimental }) => experimental)}.`,
+      `- **Run for real.** ${list("stable")}`,
+      `- **Never run, and written from documentation only.** ${list("experimental")}`,
     ].join("\n"),
   );
 }
