@@ -276,7 +276,7 @@ test("suites and qualified names pick variants, and a wrong one is an error", as
 test("the list names a variant that fits, and never marks an unread target as fitting", () => {
   expect(questionRows(all, { target: "t", whyNot: () => null }).map(({ fits }) => fits)).toEqual([
     "",
-    ...Array(20).fill("yes"),
+    ...Array(21).fill("yes"),
   ]);
   const fit = {
     target: "t",
@@ -287,7 +287,7 @@ test("the list names a variant that fits, and never marks an unread target as fi
   );
   expect(questionRows(all, { target: "t", problem: "down" }).map(({ fits }) => fits)).toEqual([
     "",
-    ...Array(20).fill("could not check"),
+    ...Array(21).fill("could not check"),
   ]);
 });
 
