@@ -74,7 +74,9 @@ function listMeasures(playbook: Playbook, registry: Registry): readonly string[]
   );
   const passing = `These checks must pass: ${[...new Set(checks)].join("; ")}.`;
   const lines = [...new Set(limits), ...(checks.length === 0 ? [] : [passing])];
-  return lines.length > 0 ? lines : ["Whether each step has its effect. It sets no limit."];
+  return lines.length > 0
+    ? lines
+    : ["Whether each step succeeds, within the limits that the step sets."];
 }
 
 function describeLimit(limit: ObjectiveSpec["promise"]): string {

@@ -124,3 +124,8 @@ test("the upgrade is shown with the flags that it can't run without", async () =
   expect(out).toContain("firedrill run --target kind --upgrade-from ./old --deploy ./chart");
   expect(out).not.toContain("firedrill plan");
 });
+
+test("a playbook whose limits belong to its step is not said to have none", async () => {
+  const { out } = await invokeCli(import.meta.dirname, "explain", "data/velero-restore");
+  expect(out).toMatch(/within the limits that the step sets\.[^]+- maxAge /);
+});
