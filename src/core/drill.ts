@@ -245,6 +245,8 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   readonly findingCodes?: readonly ErrorCode[];
   /** It restores a backup, so a pass proves that the backup is restorable. */
   readonly restoresBackup?: true;
+  /** It runs only after `--upgrade-from` has installed an old release. */
+  readonly needsOldRelease?: true;
   /** Contents of that backup; defaults to etcd. */
   readonly backupOf?: "objects" | "database";
   /** Names the series of backups that it rehearses; `prove` then gets that series' history. */
@@ -332,6 +334,7 @@ export interface Drill {
   readonly takesSnapshot: boolean;
   readonly findingCodes: readonly ErrorCode[];
   readonly restoresBackup: boolean;
+  readonly needsOldRelease: boolean;
   /** It restores a copy, and leaves the original alone. */
   readonly rehearsesBackup: boolean;
   readonly backupOf: "etcd" | "objects" | "database";
@@ -389,6 +392,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
     takesSnapshot: spec.takesSnapshot === true,
     findingCodes: spec.findingCodes ?? [],
     restoresBackup: spec.restoresBackup === true,
+    needsOldRelease: spec.needsOldRelease === true,
     rehearsesBackup: spec.backupSubject !== undefined,
     backupOf: spec.backupOf ?? "etcd",
     deletesObjects: spec.deletesObjects === true,

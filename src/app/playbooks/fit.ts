@@ -3,12 +3,10 @@
 
 import { createError, errorDetails, FiredrillError } from "../../core/errors.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
-import { requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import { CAPABILITIES, type Target } from "../../core/target/target.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
 import { checkRequires } from "../../runner/guards/guards.ts";
 import { checkTarget } from "../../runner/guards/target-guards.ts";
-import { bindStep } from "../../runner/plan/bind-step.ts";
 import { readCluster } from "../../runner/recheck.ts";
 import { targetText } from "../../targets/index.ts";
 import { messageText, say } from "../../text/say.ts";
@@ -22,6 +20,7 @@ import {
   type TargetChoice,
   type TargetRequest,
 } from "../target/use-target.ts";
+import { listCapabilities } from "./capabilities.ts";
 
 /** A user who names a target waits longer for it than one who only asked for a list. */
 const WITHIN_MS = { named: 30_000, implied: 5000 };
@@ -103,12 +102,7 @@ export function missingCapability(
   registry: Registry,
   { capabilities, lacks }: Pick<Target, "capabilities" | "lacks">,
 ): string | null {
-  const missing = [
-    ...requiredCapabilities(playbook, registry).flatMap(({ needs }) => needs),
-    ...playbook.method.flatMap((step) =>
-      step.kind === "drill" ? bindStep(registry, step).alsoNeeds : [],
-    ),
-  ].find((each) => !capabilities.has(each));
+  const missing = listCapabilities(playbook, registry).find((each) => !capabilities.has(each));
   if (missing === undefined) return null;
   const why = lacks?.get(missing);
   return why === undefined ? `needs to ${messageText(CAPABILITIES[missing])}` : messageText(why);

@@ -1,6 +1,7 @@
 // The command `firedrill explain`: explain a drill, assertion, probe, playbook or playbook field.
 import { basename } from "node:path";
 import type { Io } from "../../app/io.ts";
+import { describePlaybook } from "../../app/playbooks/describe-playbook.ts";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { createError } from "../../core/errors.ts";
@@ -8,8 +9,8 @@ import { EXIT } from "../../core/outcome.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import { currentName, storedName } from "../../core/playbook-names.ts";
 import { experimentalNotice, playbookStability } from "../../core/stability.ts";
+import { needsOldRelease } from "../../core/target/playbook-needs.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
-import { describePlaybook } from "../../playbook/reference/describe-playbook.ts";
 import { defineWord } from "../../playbook/reference/glossary.ts";
 import { readShipped, type Shipped, shippedNames, suggestShipped } from "../../playbook/shipped.ts";
 import { VARIANTS } from "../../playbook/variants.ts";
@@ -45,9 +46,6 @@ export const help: CommandHelp = {
     [2, "unknown name"],
   ],
 };
-
-/** These can't be planned, because only `run` installs an old and a new release. */
-const NEED_TWO_RELEASES = new Set(["application/upgrade", "application/rollback"]);
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
@@ -123,16 +121,21 @@ function explainShipped({ name, title, text, playbook }: Shipped, registry: Regi
     `${name} (comes with Firedrill): ${title}`,
     ...experimentalNotice(playbookStability(name) === "stable" ? [] : ["this playbook"]),
     ...(playbook === undefined ? [] : describePlaybook(playbook, registry)),
-    listCommands(name, playbook).join("\n"),
+    listCommands(name, playbook, registry).join("\n"),
     "Its YAML:",
     text.replace(/^# yaml-language-server: .*\n/, ""),
   ].join("\n\n");
 }
 
-function listCommands(name: string, playbook: Playbook | undefined): readonly string[] {
+function listCommands(
+  name: string,
+  playbook: Playbook | undefined,
+  registry: Registry,
+): readonly string[] {
   if (playbook === undefined) return [`Run it:  firedrill run --target kind ${name}`];
   const copy = `Write a copy to change: firedrill init --from ${name}`;
-  if (NEED_TWO_RELEASES.has(name))
+  // It can't be planned, because only `run` installs an old and a new release.
+  if (needsOldRelease(playbook, registry))
     return [
       `Run it:                 firedrill run --target kind --upgrade-from ./old --deploy ./chart ${name}`,
       copy,

@@ -86,6 +86,14 @@ export function onlyRestoresCopies(
   );
 }
 
+export function needsOldRelease({ method }: Playbook, { drills }: Registry): boolean {
+  return method.some(
+    (step) =>
+      step.kind === "drill" &&
+      drills.some((drill) => drill.id === step.drill && drill.needsOldRelease),
+  );
+}
+
 /**
  * Drops limits that are irrelevant to a playbook. A copy uses neither etcd nor nodes, but local
  * programs may restore it.

@@ -1,11 +1,11 @@
 // The examples that `explain` prints are generated from the schemas. Each must be valid when pasted
 // into a playbook.
 import { expect, test } from "vitest";
+import { describePlaybook } from "../../../src/app/playbooks/describe-playbook.ts";
 import { SHIPPED_PLAYBOOKS } from "../../../src/app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../src/app/registry.ts";
 import { allFields } from "../../../src/playbook/fields.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
-import { describePlaybook } from "../../../src/playbook/reference/describe-playbook.ts";
 import {
   explainAssertion,
   explainDrill,

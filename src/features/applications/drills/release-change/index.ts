@@ -24,6 +24,7 @@ export const releaseChange = defineDrill({
   summary:
     "Upgrades from the release of `--upgrade-from` to that of `--deploy` with helm or kubectl, on a disposable cluster. It can also roll back, and go forward again.",
   needs: ["kube"],
+  needsOldRelease: true,
   blastRadius: "none",
   watchers: ["customers"],
   params: z.strictObject({

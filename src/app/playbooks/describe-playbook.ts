@@ -2,10 +2,11 @@
 import type { RecoveryKind } from "../../core/fields.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { MethodStep, Playbook, Registry } from "../../core/playbook.ts";
-import { requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import { CAPABILITIES } from "../../core/target/target.ts";
+import { shareText } from "../../measure/fold/words.ts";
 import { messageText } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { listCapabilities } from "./capabilities.ts";
 
 const RECOVERIES: Readonly<Record<RecoveryKind, string>> = {
   serviceRestored: "Requests must work again",
@@ -39,7 +40,8 @@ export function describePlaybook(playbook: Playbook, registry: Registry): readon
 function describeStep(step: MethodStep, { drills }: Registry): readonly string[] {
   if (step.kind === "runbook") {
     const who = step.by === "people" ? "People follow" : "Firedrill runs";
-    return [`${step.name}\n    ${who} the runbook ${step.file}.`];
+    const limit = formatDuration(step.limitMs);
+    return [`${step.name}\n    ${who} the runbook ${step.file}, within ${limit}.`];
   }
   const drill = step.kind === "drill" ? drills.find(({ id }) => id === step.drill) : undefined;
   return drill === undefined
@@ -80,7 +82,6 @@ function listMeasures(playbook: Playbook, registry: Registry): readonly string[]
 }
 
 function describeLimit(limit: ObjectiveSpec["promise"]): string {
-  const percent = (share: number): string => `${Number((share * 100).toPrecision(6))} %`;
   switch (limit.kind) {
     case "rto":
       return `${RECOVERIES[limit.of]} within ${formatDuration(limit.limitMs)}`;
@@ -89,11 +90,11 @@ function describeLimit(limit: ObjectiveSpec["promise"]): string {
     case "rpo-time":
       return `At most ${formatDuration(limit.limitMs)} of writes may be lost`;
     case "availability":
-      return `At least ${percent(limit.atLeast)} of the requests must succeed`;
+      return `At least ${shareText(limit.atLeast)} of the requests must succeed`;
     case "failed-requests":
       return `${describeMost(limit.limit, "request")} may fail`;
     case "failed-share":
-      return `At most ${percent(limit.atMost)} of the requests may fail`;
+      return `At most ${shareText(limit.atMost)} of the requests may fail`;
     case "latency":
       return `${limit.percentile} % of the requests must be answered within ${formatDuration(limit.limitMs)}`;
     case "detection":
@@ -102,33 +103,29 @@ function describeLimit(limit: ObjectiveSpec["promise"]): string {
 }
 
 function describeMost(count: number, noun: string): string {
-  return count === 0 ? `No ${noun}` : `At most ${count} ${noun}${count === 1 ? "" : "s"}`;
+  return count === 0 ? `No ${noun}` : `At most ${countText(count, noun)}`;
+}
+
+function countText(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 function listNeeds(playbook: Playbook, registry: Registry): readonly string[] {
-  const { requires, environments, method } = playbook;
+  const { requires, environments } = playbook;
   const sizes = [
     [requires.members, "etcd member"],
     [requires.apiServers, "API server"],
     [requires.nodes, "node"],
   ] as const;
-  const capabilities = new Set([
-    ...requiredCapabilities(playbook, registry).flatMap(({ needs }) => needs),
-    ...method.flatMap((step) =>
-      step.kind === "drill"
-        ? (registry.drills.find(({ id }) => id === step.drill)?.bind(step.with).alsoNeeds ?? [])
-        : [],
-    ),
-  ]);
   return [
     `A target that is marked as ${new Intl.ListFormat("en", { type: "disjunction" }).format(environments)}.`,
     ...sizes.flatMap(([rule, noun]) =>
       rule === null
         ? []
-        : `${rule.op === "=" ? "Exactly" : "At least"} ${rule.count} ${noun}${rule.count === 1 ? "" : "s"}.`,
+        : `${rule.op === "=" ? "Exactly" : "At least"} ${countText(rule.count, noun)}.`,
     ),
     ...(requires.etcdVersion === null ? [] : [`etcd ${requires.etcdVersion}.`]),
-    ...[...capabilities].map(
+    ...listCapabilities(playbook, registry).map(
       (each) => `Firedrill must be able to ${messageText(CAPABILITIES[each])}.`,
     ),
   ];
