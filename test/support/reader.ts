@@ -74,6 +74,17 @@ function substitute(script: string, values: Options["values"] = {}): string {
   }, script);
 }
 
+/** Ends the script at the first failure, which `bash -e` ignores on the left of &&. */
+function joinCommands(commands: readonly string[]): string {
+  return commands
+    .map((command, index) =>
+      index === commands.length - 1 || command.endsWith(" &")
+        ? command
+        : `${command} || exit ${ENDED_EARLY}`,
+    )
+    .join("\n");
+}
+
 async function runShell(script: string, { code = 0, cwd, env }: Options): Promise<string> {
   const child = spawn("bash", ["-eo", "pipefail", "-c", script], {
     cwd,
@@ -122,11 +133,7 @@ export function createReader(
     (scope: Scope): Run =>
     async (page, part, options) => {
       const commands = selectCommands(page, part, scope);
-      // `bash -e` ignores a failure on the left of &&.
-      const script = commands
-        .join(` || exit ${ENDED_EARLY}\n`)
-        .replaceAll(` & || exit ${ENDED_EARLY}`, " &");
-      const output = await shell(substitute(script, options?.values), options);
+      const output = await shell(substitute(joinCommands(commands), options?.values), options);
       for (const command of commands) succeeded.add(`${page}: ${command}`);
       return output;
     };
