@@ -49,7 +49,7 @@ spec:
     maxDuration: 20m
     stopWhen: [{ probe: api-read, downFor: 60s }]
   method:
-    - name: Switch it off
+    - name: Switch a control plane node off
       drill: node-offline
       with: { node: one-control-plane, how: unplug }
       hold: ${{ parameters.hold }}

@@ -84,7 +84,7 @@ spec:
         controlPlane: ${{ parameters.controlPlane }}
         bumpRevision: ${{ parameters.bumpRevision }}
       hold: ${{ parameters.hold }}
-    - name: Everything works on what is there
+    - name: The restored control plane works
       check:
         - { etcd-healthy: {}, within: 30s }
         - { api-ready: {}, within: 60s }

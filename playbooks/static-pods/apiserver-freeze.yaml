@@ -51,7 +51,7 @@ spec:
     image: ${{ parameters.probeImage }}
   guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
-    - name: Freeze it
+    - name: Freeze an API server
       drill: apiserver-pause
       with: { server: one }
       hold: ${{ parameters.hold }}

@@ -47,7 +47,7 @@ spec:
     - { workloads-available: {}, within: 60s }
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
-    - name: Kill it and keep it away
+    - name: Kill the leader and keep it down
       drill: etcd-member-crash
       with: { member: leader }
       hold: ${{ parameters.hold }}

@@ -48,7 +48,7 @@ spec:
     - { workloads-available: {}, within: 60s }
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
-    - name: Freeze it
+    - name: Freeze the leader
       drill: etcd-member-pause
       with: { member: leader }
       hold: ${{ parameters.hold }}

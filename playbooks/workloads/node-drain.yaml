@@ -47,7 +47,7 @@ spec:
       image: ${{ parameters.probeImage }}
   guards: { stopWhen: [{ probe: api-read, downFor: 30s }] }
   method:
-    - name: Drain it
+    - name: Drain the node
       drill: node-drain
       with:
         node: ${{ parameters.node }}
@@ -59,7 +59,7 @@ spec:
     - name: The workloads are elsewhere
       check:
         - { workloads-available: {}, within: 60s }
-        - { drain-complete: { from: Drain it } }
+        - { drain-complete: { from: Drain the node } }
         - { pdb-respected: { ifAny: true } }
   after:
     expect:

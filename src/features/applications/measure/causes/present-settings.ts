@@ -62,7 +62,7 @@ export function adviseOnUnplaced({ strategy }: WorkloadTraits): Text {
   const needsNoRoom = strategy !== undefined && (strategy.isRecreate || isZero(strategy.maxSurge));
   return needsNoRoom
     ? say`It stops an old pod first, so check its resource requests and placement rules, or add a worker with --config.`
-    : say`If production has no spare node either, its rollouts hang too: set maxUnavailable: 1 and maxSurge: 0. Otherwise add a worker with --config.`;
+    : say`If production has no spare node either, its rollouts hang too: set maxUnavailable: 1 and maxSurge: 0. Otherwise add a worker with --config. If the pod requests more than a node has, lower its requests.`;
 }
 
 function fitSpread({ traits }: Failure): Partial<Cause> | null {
