@@ -16,6 +16,7 @@ import { parseArgs } from "node:util";
 import { stringify } from "yaml";
 import { configureGenerator, installGenerator } from "./generator.ts";
 import { listPages } from "./navigation.ts";
+import { stageSearch } from "./search/stage-search.ts";
 import { sitePath, stageSite } from "./stage.ts";
 
 /** Marks a folder that the next build may replace. */
@@ -35,6 +36,8 @@ try {
     writeFileSync(join(temp, "docs", path), text);
   }
   cpSync(join(import.meta.dirname, "site.css"), join(temp, "docs/site.css"));
+  cpSync(join(import.meta.dirname, "theme"), join(temp, "theme"), { recursive: true });
+  await stageSearch(root, join(temp, "docs"));
   writeFileSync(join(temp, "mkdocs.yml"), stringify(configureGenerator(root)));
   execFileSync(generator, ["build"], { cwd: temp, stdio: "inherit" });
   rmSync(out, { recursive: true, force: true });

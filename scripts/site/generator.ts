@@ -45,6 +45,7 @@ export function configureGenerator(root: string): object {
     nav: [...toNav(NAVIGATION), ...(/^https?:/.test(source) ? [{ Repository: source }] : [])],
     extra_css: ["site.css"],
     theme: {
+      custom_dir: "theme",
       font: false,
       icon: { logo: "lucide/flame" },
       palette: [
