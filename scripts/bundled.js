@@ -1,10 +1,7 @@
 // Describes the packages that are bundled into dist: their licence texts, and an SBOM.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** These ship with their dependencies inlined, where the bundler can't see them. */
-const PREBUNDLED = /\/node_modules\/(tar|jsonpath-plus)$/;
 /** Any other licence is given by name, which is always valid. */
 const SPDX_IDS = new Set([
   "0BSD",
@@ -25,10 +22,7 @@ export function readBundled(modules) {
       (id) => /^\0?(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(id)?.[1] ?? [],
     ),
   );
-  const inlined = [...folders]
-    .filter((folder) => PREBUNDLED.test(folder))
-    .flatMap(findDependencies);
-  const packages = [...folders, ...inlined].map((folder) => {
+  const packages = [...folders].map((folder) => {
     const { name, version, license, author, repository } = JSON.parse(
       readFileSync(join(folder, "package.json"), "utf8"),
     );
@@ -52,18 +46,6 @@ export function readBundled(modules) {
   return [...new Map(packages.map((each) => [each.purl, each])).values()].sort((a, b) =>
     a.purl < b.purl ? -1 : 1,
   );
-}
-
-/** The installed folders of a package's dependencies, and of theirs. */
-function findDependencies(folder) {
-  const require = createRequire(join(folder, "package.json"));
-  return Object.keys(require("./package.json").dependencies ?? {}).flatMap((name) => {
-    const found = require.resolve
-      .paths(name)
-      .map((parent) => join(parent, name))
-      .find(existsSync);
-    return [found, ...findDependencies(found)];
-  });
 }
 
 const TERMS = {

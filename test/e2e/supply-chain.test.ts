@@ -32,20 +32,6 @@ test("the SBOM lists every package whose code is in dist", () => {
   expect(components.map(label)).toEqual(expect.arrayContaining(found));
 });
 
-test("the SBOM lists what prebundled packages have inlined", () => {
-  const inlined = [
-    "minipass",
-    "minizlib",
-    "yallist",
-    "chownr",
-    "@isaacs/fs-minipass",
-    "jsep",
-    "@jsep-plugin/regex",
-    "@jsep-plugin/assignment",
-  ];
-  expect(components.map(({ name }) => name)).toEqual(expect.arrayContaining(inlined));
-});
-
 test("a licence that is not SPDX is given by name", () => {
   const text = JSON.stringify(components);
   expect(
