@@ -131,7 +131,7 @@ test("these tests cover every Kubernetes drill that a local target supports", ()
   );
   // These need a database or an add-on, which only the suite "data" has.
   const elsewhere = ["cnpg-restore", "gitops-rebuild", "primary-lost", "velero-restore"];
-  const withoutUndo = ["release-change", "rolling-restart"];
+  const withoutUndo = ["pod-eviction", "release-change", "rolling-restart"];
   expect([...killed, ...elsewhere, ...withoutUndo].toSorted()).toEqual(
     own.map(({ id }) => id).toSorted(),
   );
