@@ -88,7 +88,8 @@ function withOwnDisks(machines: Machines): void {
     // Both layouts keep sending requests to the stalled member: k3s's balancer checks only TCP, and
     // with external etcd each API server lists every member.
     const output = await drill("disks/disk-stall", EXIT.inconclusive, ["--set", "hold=40s"]);
-    for (const part of [/\? INCONCLUSIVE "api-/, /took over as leader/, /Writes recovered/])
+    const apiDown = /"api-[a-z]+" failed until Firedrill undid the fault/;
+    for (const part of [apiDown, /took over as leader/, /Writes recovered/])
       expect(output).toMatch(part);
   });
 
