@@ -1,7 +1,7 @@
 // Says in words what a playbook breaks, measures and needs, for `firedrill explain`.
 import type { RecoveryKind } from "../../core/fields.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
-import type { MethodStep, Playbook, Registry } from "../../core/playbook.ts";
+import type { Expectation, MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import { CAPABILITIES } from "../../core/target/target.ts";
 import { shareText } from "../../measure/fold/words.ts";
 import { messageText } from "../../text/say.ts";
@@ -58,7 +58,7 @@ function listDangers({ guards }: Playbook): readonly string[] {
 }
 
 function listMeasures(playbook: Playbook, registry: Registry): readonly string[] {
-  const { objectives, method, after, offered } = playbook;
+  const { objectives, steadyState, method, after, offered } = playbook;
   const probes = [...playbook.probes, ...(offered?.probes ?? [])];
   const limits = objectives.map(({ promise, probes: ids, optional }) => {
     const titles = ids.map((id) => {
@@ -68,17 +68,28 @@ function listMeasures(playbook: Playbook, registry: Registry): readonly string[]
     const notes = [...new Set(titles), ...(optional ? ["where the cluster has them"] : [])];
     return `${describeLimit(promise)}${notes.length === 0 ? "" : ` (${notes.join(", ")})`}.`;
   });
-  const checks = [
-    ...method.flatMap((step) => (step.kind === "check" ? step.expect : [])),
-    ...after.expect,
-  ].map(
-    ({ assertion }) => registry.assertions.find(({ id }) => id === assertion)?.title ?? assertion,
+  const inSteps = method.flatMap((step) => (step.kind === "check" ? step.expect : []));
+  const own = nameChecks([...steadyState, ...inSteps, ...after.expect], registry);
+  const lines = [...new Set(limits), ...describeChecks("These checks must pass", own)];
+  const supplied = nameChecks(offered?.expect ?? [], registry).difference(own);
+  return [
+    ...(lines.length > 0
+      ? lines
+      : ["Whether each step succeeds, within the limits that the step sets."]),
+    ...describeChecks("Firedrill adds these checks, where the target allows them", supplied),
+  ];
+}
+
+function nameChecks(checks: readonly Expectation[], { assertions }: Registry): ReadonlySet<string> {
+  return new Set(
+    checks.map(
+      ({ assertion }) => assertions.find(({ id }) => id === assertion)?.title ?? assertion,
+    ),
   );
-  const passing = `These checks must pass: ${[...new Set(checks)].join("; ")}.`;
-  const lines = [...new Set(limits), ...(checks.length === 0 ? [] : [passing])];
-  return lines.length > 0
-    ? lines
-    : ["Whether each step succeeds, within the limits that the step sets."];
+}
+
+function describeChecks(rule: string, names: ReadonlySet<string>): readonly string[] {
+  return names.size === 0 ? [] : [`${rule}: ${[...names].join("; ")}.`];
 }
 
 function describeLimit(limit: ObjectiveSpec["promise"]): string {

@@ -102,12 +102,18 @@ test("a playbook is explained in words before its YAML", async () => {
     "WARNING: data that was written before the fault may be lost.",
     "At most 60 s of writes may be lost.",
     "At most 10 % of the requests may fail",
+    "Firedrill adds these checks, where the target allows them: No key is lost or changed.",
     "marked as disposable or staging.",
     "At least 3 etcd members.",
     "able to restore all of etcd from a snapshot.",
     "rto (5m): ",
   ])
     expect(words).toContain(fact);
+});
+
+test("a runbook's step is explained with its limit", async () => {
+  const { out } = await invokeCli(import.meta.dirname, "explain", "runbooks/lost-quorum");
+  expect(out.replaceAll(/\s+/g, " ")).toMatch(/the runbook \S+\.md, within 30 min\./);
 });
 
 test("every shipped playbook says what it measures and needs", async () => {

@@ -135,6 +135,9 @@ test("a new pod that no node took is a doubt about its workload alone", () => {
   expect(drafts.filter(({ kind }) => kind === "doubt")).toMatchObject([
     { event: "workload met", subject: "met", verdict: "inconclusive" },
   ]);
+  expect(inEnglish(drafts.find(({ kind }) => kind === "doubt")?.advice)).toMatch(
+    /maxSurge: 0\..* add a worker .* lower its requests\.$/,
+  );
 });
 
 test.each<[string, Timed[], object, string | undefined, string | undefined]>([
