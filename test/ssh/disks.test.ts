@@ -88,8 +88,11 @@ function withOwnDisks(machines: Machines): void {
     // Both layouts keep sending requests to the stalled member: k3s's balancer checks only TCP, and
     // with external etcd each API server lists every member.
     const output = await drill("disks/disk-stall", EXIT.inconclusive, ["--set", "hold=40s"]);
+    const headline = machines.isK3s
+      ? /INCONCLUSIVE The API's load balancer /
+      : /INCONCLUSIVE "api-/;
     const apiDown = /"api-[a-z]+" failed until Firedrill undid the fault/;
-    for (const part of [apiDown, /took over as leader/, /Writes recovered/])
+    for (const part of [headline, apiDown, /took over as leader/, /Writes recovered/])
       expect(output).toMatch(part);
   });
 
