@@ -353,3 +353,15 @@ test("every operation describes its API calls", () => {
     "GET /readyz at apiserver-1, apiserver-2 until each says ok",
   ]);
 });
+
+test("a restart says that it deletes an operator's pods", () => {
+  const web = { resource: "deployments", namespace: "shop", name: "web" } as const;
+  const db = { resource: "pods", namespace: "shop", name: "db" } as const;
+  const op = { op: "kube.restart", timeoutMs: 300_000 } as const;
+  const deletion =
+    "DELETE the pods of db in shop, one at a time; wait until the old pods are gone or 5 min are over";
+  expect(describeKubeOp({ ...op, workloads: [db] })).toBe(deletion);
+  expect(describeKubeOp({ ...op, workloads: [db, web] })).toBe(
+    `PATCH deployments/web in shop: annotation restartedAt on the pod template; ${deletion}`,
+  );
+});

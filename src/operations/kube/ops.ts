@@ -32,7 +32,7 @@ import type { Floods } from "./flood/process.ts";
 import { deleteNamespace } from "./namespace.ts";
 import { labelNode } from "./node-label.ts";
 import { waitApiReady } from "./ready.ts";
-import { restartWorkloads } from "./restart.ts";
+import { describeRestart, restartWorkloads } from "./restart.ts";
 import { scale } from "./scale.ts";
 import { closeOpened, closeWebhooks, openUnanswered, openWebhooks } from "./webhook-policy.ts";
 import { addWebhook, removeWebhook } from "./webhooks.ts";
@@ -88,12 +88,7 @@ const CALLS: ApiCalls<Exclude<KubeOp["op"], (typeof FEATURE_OPS)[number]>, KubeO
   },
   "kube.restart": {
     perform: (op, { kube }, signal) => restartWorkloads(op, kube, signal),
-    describe: (op) => {
-      const names = op.workloads.map(
-        (each) => `${each.resource}/${each.name} in ${each.namespace}`,
-      );
-      return `PATCH ${names.join(", ")}: annotation restartedAt on the pod template; wait until the old pods are gone or ${formatDuration(op.timeoutMs)} are over`;
-    },
+    describe: describeRestart,
   },
   "kube.evictInTurn": {
     perform: (op, { kube }, signal) => evictInTurn(op, kube, signal),

@@ -10,6 +10,7 @@ import {
   type UnfinishedRollout,
 } from "../../core/operations/workloads.ts";
 import { monoMs } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
 import { pollAtLeastOnce } from "../../util/poll.ts";
 import { beginRollout, type Restarted } from "./begin-rollout.ts";
@@ -32,6 +33,22 @@ interface Restart {
   readonly crashes: CrashTracker;
   /** The last time that any workload had a stopping pod, whose room a new pod may need. */
   stoppingAtMs: number;
+}
+
+export function describeRestart({ workloads, timeoutMs }: RestartOp): string {
+  const patched = workloads
+    .filter(({ resource }) => resource !== "pods")
+    .map(({ resource, name, namespace }) => `${resource}/${name} in ${namespace}`);
+  const deleted = workloads
+    .filter(({ resource }) => resource === "pods")
+    .map(({ name, namespace }) => `${name} in ${namespace}`);
+  return [
+    patched.length > 0 && `PATCH ${patched.join(", ")}: annotation restartedAt on the pod template`,
+    deleted.length > 0 && `DELETE the pods of ${deleted.join(", ")}, one at a time`,
+    `wait until the old pods are gone or ${formatDuration(timeoutMs)} are over`,
+  ]
+    .filter((call) => call !== false)
+    .join("; ");
 }
 
 /**

@@ -40,7 +40,7 @@ export const rollingRestart = defineDrill({
   scenario: "change",
   title: "Restart workloads",
   summary:
-    "Restarts workloads as `kubectl rollout restart` does, four at a time, on a disposable cluster. Shows whether requests fail during a release.",
+    "Restarts workloads as `kubectl rollout restart` does, four at a time, on a disposable cluster. An operator's pods are deleted one at a time instead. Shows whether requests fail during a release.",
   needs: ["kube"],
   blastRadius: "none",
   watchers: ["customers"],
@@ -57,7 +57,7 @@ export const rollingRestart = defineDrill({
     timeout: duration().prefault("5m").describe("Time limit for all rollouts together."),
   }),
   effect: "Each workload has all of its replicas, and none of its old pods exists any more.",
-  undoes: "Nothing: the new pods differ from the old ones only by the annotation restartedAt.",
+  undoes: "Nothing: the new pods differ from the old ones at most by the annotation restartedAt.",
   permissions: () => [...READ_APPLICATION, ...opPermissions({ op: "kube.restart" })],
   proveAfter: "break",
   proves: "event",
