@@ -4,6 +4,7 @@ import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import { CAPABILITIES } from "../../core/target/target.ts";
 import { shareText } from "../../measure/fold/words.ts";
+import { countText } from "../../text/count.ts";
 import { messageText } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { listCapabilities } from "./capabilities.ts";
@@ -115,10 +116,6 @@ function describeLimit(limit: ObjectiveSpec["promise"]): string {
 
 function describeMost(count: number, noun: string): string {
   return count === 0 ? `No ${noun}` : `At most ${countText(count, noun)}`;
-}
-
-function countText(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 function listNeeds(playbook: Playbook, registry: Registry): readonly string[] {
