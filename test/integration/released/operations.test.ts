@@ -7,8 +7,8 @@ import { layerOf } from "../../support/layer-of.ts";
 
 const names = opSchema.options.map(({ shape }) => shape.op.value);
 
-/** Removes what was added after 0.6, to operations that have no undo. */
-function asReleasedLast(schema: unknown): unknown {
+/** Removes what 0.7 added to operations that have no undo. */
+function asBefore07(schema: unknown): unknown {
   const copy = structuredClone(schema) as {
     properties: {
       op: { const: string };
@@ -72,8 +72,8 @@ test("the data of a released operation never changes", () => {
     .split("\n");
   const schemas = (z.toJSONSchema(opSchema).oneOf ?? []).flatMap((schema) => [
     schema,
-    asReleasedLast(schema),
-    withoutAdditions(asReleasedLast(schema)),
+    asBefore07(schema),
+    withoutAdditions(asBefore07(schema)),
   ]);
   const current = new Set(schemas.map(printWithoutHelp));
   expect(released.filter((schema) => !current.has(printWithoutHelp(JSON.parse(schema))))).toEqual(
