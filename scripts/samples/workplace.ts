@@ -11,6 +11,7 @@ const PROGRAMS = ["docker", "etcd", "etcdctl", "etcdutl", "helm", "kind", "kubec
 export interface Workplace {
   readonly dir: string;
   readonly reports: string;
+  readonly env: NodeJS.ProcessEnv;
   /** Runs a shell command in `dir`. Throws unless it exits with `code`. */
   readonly run: (line: string, code?: number) => void;
   readonly write: (name: string, text: string) => void;
@@ -46,6 +47,7 @@ export function createWorkplace(part: string): Workplace {
   return {
     dir,
     reports,
+    env,
     write: (name, text) => writeFileSync(join(dir, name), text),
     run: (line, code = 0) => {
       process.stdout.write(`$ ${line}\n`);
