@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { emit } from "../../../app/io.ts";
 import { recover } from "../../../app/recover/recover.ts";
 import { noteRefused } from "../../../app/run/refused.ts";
-import { createError, errorLine, FiredrillError } from "../../../core/errors.ts";
+import { createError, errorAndAdvice, errorLine, FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { CONFIG_FILE } from "../../../targets/profile/profile.ts";
 import { say, type Text } from "../../../text/say.ts";
@@ -162,7 +162,7 @@ async function runPending(
         EXIT.inconclusive,
       ],
       (error: unknown): readonly [Text, number] => [
-        error instanceof FiredrillError ? error.said : errorLine(error),
+        error instanceof FiredrillError ? errorAndAdvice(error) : errorLine(error),
         print.error(io, error),
       ],
     );
