@@ -1,5 +1,5 @@
 // Records what this version stores, as its archives in test/fixtures/released.
-//   node scripts/record-release.ts    (Linux, etcd, Docker and kind; about five minutes)
+//   node scripts/record-release.ts    (Linux, etcd, Docker, kind and Helm; about ten minutes)
 // FIREDRILL_KIND_IMAGE picks the nodes' image.
 // The archive keeps PATH and the path of Node, so leave your own folders out of both.
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
@@ -12,6 +12,7 @@ import type { RunEvent } from "../src/core/records/event.ts";
 import { wallNow } from "../src/util/clock.ts";
 import { packageFile } from "../src/util/files/package-files.ts";
 import { version } from "../src/util/version.ts";
+import { buildOrdersImages, CHART } from "../test/kind/support/orders-images.ts";
 import { fakeBucket } from "../test/support/fake-bucket.ts";
 
 /** Journals keep their paths, and test/integration/released/released.test.ts replaces this one. */
@@ -123,6 +124,26 @@ async function recordUpgrade(): Promise<void> {
   await firedrill(`run ${KIND} ${SIGNED} ${releases} application/upgrade`);
 }
 
+async function recordEviction(): Promise<void> {
+  const eviction = "--set namespaces=shop own-cluster/pod-eviction";
+  await firedrill(`plan ${KIND} --out eviction-plan.json ${eviction}`);
+  await firedrill(`run ${SIGNED} --plan eviction-plan.json`);
+}
+
+/** Its migration renames a column, so the run stores causes, errors and compared tables. */
+async function recordBrokenUpgrade(): Promise<void> {
+  cpSync(CHART, join(ROOT, "orders"), { recursive: true });
+  const values = "node=fixture-lab-worker,web.enabled=true,postgres.enabled=true";
+  await firedrill(`init --deploy orders --helm-set ${values}`);
+  const releases = [
+    `--namespace orders --upgrade-from orders --from-helm-set ${values}`,
+    `--deploy orders --helm-set ${values},release=2,web.migration=rename`,
+    ...buildOrdersImages(),
+  ].join(" ");
+  const command = `run ${KIND} ${SIGNED} ${releases} --set paths=web=/ application/upgrade`;
+  await firedrill(command, { exitCode: 1 });
+}
+
 async function killRunnerWithoutQuorum(): Promise<void> {
   const command = splitCommand(`run ${LOCAL} --json playbooks/quorum.yaml`);
   const runner = execa(process.execPath, command, processOptions({}));
@@ -172,6 +193,9 @@ try {
   await firedrill("recover");
   await recordPrediction();
   await recordUpgrade();
+  await recordEviction();
+  await firedrill(`run ${KIND} ${SIGNED} kubernetes/api-outage`);
+  await recordBrokenUpgrade();
   await recordHistory(firstDay);
   await killRunnerWithoutQuorum();
   writeArchives();

@@ -2,15 +2,9 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { globSync } from "tinyglobby";
 import type { Cli } from "../../e2e/support/cli.ts";
 import { image, LAB_NAME } from "./lab.ts";
-
-const FOLDER = join(import.meta.dirname, "stores");
-const CHART = join(FOLDER, "chart");
-const CLIENT_IMAGE = "localhost/orders:1";
-/** One image, under the names that Firedrill knows stores by. */
-const IMAGES = [CLIENT_IMAGE, "localhost/postgres:15", "localhost/redis:7"];
+import { buildOrdersImages, CHART, CLIENT_IMAGE, FOLDER } from "./orders-images.ts";
 
 export const ORDERS_TARGET = `kind:${LAB_NAME}`;
 
@@ -23,18 +17,7 @@ export interface Releases {
 }
 
 export async function createOrdersCluster(cli: Cli): Promise<void> {
-  const authorities = globSync("*.crt", {
-    cwd: "/usr/local/share/ca-certificates",
-    absolute: true,
-  });
-  const ca = authorities.map((file) => readFileSync(file, "utf8")).join("");
-  const tags = IMAGES.map((name) => `--tag=${name}`);
-  execFileSync(
-    "docker",
-    ["build", "--quiet", "--network=host", "--build-arg=npm_config_ca", ...tags, FOLDER],
-    { env: { ...process.env, DOCKER_BUILDKIT: "1", npm_config_ca: ca.trimEnd() } },
-  );
-  const images = IMAGES.map((name) => `--load-image=${name}`);
+  const images = buildOrdersImages();
   const up = await cli.run(["up", "-t", ORDERS_TARGET, "--config=application", ...images], {
     env: { FIREDRILL_KIND_IMAGE: image ?? "" },
   });
