@@ -46,7 +46,7 @@ write("runbook.md", RUNBOOK);
 write("playbook.yaml", PLAYBOOK);
 run("firedrill up --name lab --quota 16MiB");
 const args = ["run", "--target", "local:lab", "--web", "--operator", OPERATOR, "playbook.yaml"];
-const runner = execa("firedrill", args, { cwd: dir, env, all: true, reject: false });
+const runner = execa(join(dir, "bin/firedrill"), args, { cwd: dir, env, all: true, reject: false });
 
 async function readControlLink(): Promise<string> {
   for await (const line of createInterface({ input: runner.all })) {
