@@ -49,8 +49,15 @@ export const drainComplete = defineAssertion({
       on: "services",
       purpose: say`see whether a pod on a drained node serves requests`,
       optional: true,
+      recommended: true,
     },
-    { verbs: ["get"], on: "jobs", purpose: say`see whether a drain ended a Job`, optional: true },
+    {
+      verbs: ["get"],
+      on: "jobs",
+      purpose: say`see whether a drain ended a Job`,
+      optional: true,
+      recommended: true,
+    },
   ],
   check: (context, { from }) =>
     withKube(context, async (kube) => {

@@ -34,7 +34,7 @@ test("rbac prints roles with the reason for each rule, and the same objects as J
     "RoleBinding",
   ]);
   expect(out).toContain(
-    '  # drill "pod-kill": pick pods and check that they are gone; delete pods\n  # probe "service": find the Services to probe\n  - { apiGroups: [""], resources: ["pods"], verbs: ["list", "delete"] }\n',
+    '  # drill "pod-kill": pick pods and check that they are gone; delete pods\n  # assertion "workloads-available": see whether pods are ready\n  # probe "workload-ready": see whether pods are ready\n  # probe "service": find the Services to probe\n  - { apiGroups: [""], resources: ["pods"], verbs: ["list", "watch", "delete"] }\n',
   );
   expect(objects.flatMap(({ rules = [] }) => rules).flatMap(({ verbs }) => verbs)).not.toContain(
     "*",
@@ -129,4 +129,21 @@ test("roles may write Services only if the playbook checks the clients' paths", 
   const rule = 'resources: ["services"], verbs: ["create", "patch"]';
   expect((await run("etcd/leader-stop")).out).toContain(rule);
   expect((await run("etcd/leader-stop", "--set", "clientPaths=false")).out).not.toContain(rule);
+});
+
+test("rbac grants what a check needs, but no optional access to Secrets or to all pods", async () => {
+  const listGranted = async (playbook: string): Promise<readonly string[]> => {
+    const { objects } = JSON.parse((await run(playbook, "--json")).out) as {
+      objects: readonly { kind: string; rules?: readonly Rule[] }[];
+    };
+    return (objects.find(({ kind }) => kind === "ClusterRole")?.rules ?? []).flatMap(
+      ({ resources = [], verbs }) => verbs.map((verb) => `${verb} ${resources.join()}`),
+    );
+  };
+  expect(await listGranted("workloads/node-drain")).toContain("get jobs");
+  expect(await listGranted("databases/cloudnative-pg")).toEqual(
+    expect.arrayContaining(["list services", "list events"]),
+  );
+  expect(await listGranted("workloads/pod-loss")).not.toContain("list pods");
+  expect(await listGranted("data/velero-restore")).not.toContain("list secrets");
 });

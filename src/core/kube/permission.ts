@@ -39,6 +39,8 @@ export interface Permission {
   readonly purpose: Message;
   /** Firedrill works without it, so it need not be granted. */
   readonly optional?: true;
+  /** It is optional only so that older roles still run. A check needs it, so new roles grant it. */
+  readonly recommended?: true;
   /** Only a fault of a node needs it, and a playbook with `namespaces` has none. */
   readonly forNodeFaults?: true;
 }

@@ -68,12 +68,17 @@ export function capByReadyPods(workload: WorkloadStatus, ready: ReadyPods | null
     : { ...workload, available: Math.min(available, ready(selector)) };
 }
 
-/** The permission to count ready pods. It is optional, so that older roles keep working. */
+/**
+ * The permission to count ready pods. New roles grant it only within a namespace, because a pod's
+ * variables may be secret.
+ */
 export function countPodsPermission(
   verbs: Permission["verbs"],
   namespace: string | undefined,
 ): Permission {
-  return { verbs, on: "pods", namespace, purpose: say`see whether pods are ready`, optional: true };
+  const purpose = say`see whether pods are ready`;
+  const permission = { verbs, on: "pods", namespace, purpose, optional: true } as const;
+  return namespace === undefined ? permission : { ...permission, recommended: true };
 }
 
 export function isSystemNamespace(namespace = ""): boolean {

@@ -43,6 +43,7 @@ const CAUSES: Permission = {
   on: "events",
   purpose: say`see why pods are not created`,
   optional: true,
+  recommended: true,
 };
 
 const SERVICES: Permission = {
@@ -50,6 +51,7 @@ const SERVICES: Permission = {
   on: "services",
   purpose: say`see whether Services keep their pods`,
   optional: true,
+  recommended: true,
 };
 
 /**
