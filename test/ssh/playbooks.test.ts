@@ -45,6 +45,9 @@ const REFUSED: Readonly<Record<string, string>> = {
   "outages/grafana-2020": "can be frozen",
   "outages/policy-reports-2023": "quota is 2 GiB",
   "outages/spotify-2018": "can't target an existing cluster",
+  "own-cluster/deploy": "names no namespace",
+  "own-cluster/pod-eviction": "names no namespace",
+  "own-cluster/replica-crash": "names no namespace",
 };
 const ONLY_DISPOSABLE = new Set([
   "kubernetes/api-overload",
