@@ -48,15 +48,13 @@ export const drainComplete = defineAssertion({
       verbs: ["list"],
       on: "services",
       purpose: say`see whether a pod on a drained node serves requests`,
-      optional: true,
-      recommended: true,
+      optional: "recommended",
     },
     {
       verbs: ["get"],
       on: "jobs",
       purpose: say`see whether a drain ended a Job`,
-      optional: true,
-      recommended: true,
+      optional: "recommended",
     },
   ],
   check: (context, { from }) =>

@@ -32,9 +32,7 @@ const PUBLIC: ReadonlySet<string> = new Set(["/readyz", "/version", "/apis"]);
 
 /** Builds roles that grant exactly the required and the recommended permissions. */
 export function rolesFor(asked: readonly AskedPermission[]): Roles {
-  const granted = asked.flatMap(({ optional, ...each }) =>
-    optional === true && each.recommended !== true ? [] : [each],
-  );
+  const granted = asked.flatMap(({ optional, ...each }) => (optional === true ? [] : [each]));
   const accesses = mergeAccesses(granted).filter(({ access }) => !PUBLIC.has(access.on));
   const places = new Map<
     string,

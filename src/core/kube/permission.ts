@@ -37,10 +37,11 @@ export interface Permission {
   readonly name?: string | undefined;
   /** As in "needs … to …": "evict pods". */
   readonly purpose: Message;
-  /** Firedrill works without it, so it need not be granted. */
-  readonly optional?: true;
-  /** It is optional only so that older roles still run. A check needs it, so new roles grant it. */
-  readonly recommended?: true;
+  /**
+   * A run starts without it. `firedrill rbac` still grants a "recommended" one, which a check needs
+   * and older roles lack.
+   */
+  readonly optional?: true | "recommended";
   /** Only a fault of a node needs it, and a playbook with `namespaces` has none. */
   readonly forNodeFaults?: true;
 }
@@ -111,7 +112,7 @@ export function mergeAccesses<R extends Permission>(
   asked: readonly R[],
 ): readonly ReasonedAccess<R>[] {
   const all = asked
-    .filter(({ optional }) => optional !== true)
+    .filter(({ optional }) => optional === undefined)
     .flatMap((reason) => splitPermission(reason).map((access) => ({ access, reason })));
   const widest = all.filter(({ access }, index) =>
     all.every(

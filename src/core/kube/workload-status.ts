@@ -76,9 +76,8 @@ export function countPodsPermission(
   verbs: Permission["verbs"],
   namespace: string | undefined,
 ): Permission {
-  const purpose = say`see whether pods are ready`;
-  const permission = { verbs, on: "pods", namespace, purpose, optional: true } as const;
-  return namespace === undefined ? permission : { ...permission, recommended: true };
+  const optional = namespace === undefined ? true : "recommended";
+  return { verbs, on: "pods", namespace, purpose: say`see whether pods are ready`, optional };
 }
 
 export function isSystemNamespace(namespace = ""): boolean {

@@ -42,16 +42,14 @@ const CAUSES: Permission = {
   verbs: ["list"],
   on: "events",
   purpose: say`see why pods are not created`,
-  optional: true,
-  recommended: true,
+  optional: "recommended",
 };
 
 const SERVICES: Permission = {
   verbs: ["list"],
   on: "services",
   purpose: say`see whether Services keep their pods`,
-  optional: true,
-  recommended: true,
+  optional: "recommended",
 };
 
 /**

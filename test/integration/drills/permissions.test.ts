@@ -48,7 +48,7 @@ function compare(
     ),
     unused: listed(
       declared
-        .filter(({ optional }) => optional !== true)
+        .filter(({ optional }) => optional === undefined)
         .flatMap(splitPermission)
         .filter((access) => !isAsked(access)),
     ),
