@@ -87,6 +87,25 @@ describe(
       expect(await reader.shell(next, { code })).toMatch(result);
     });
 
+    test("with access to the nodes, a crash hits one pod of web, and no other", async () => {
+      const crash = ["run", "--target", lab.target, ...IN_SHOP, "own-cluster/replica-crash"];
+      const { code, stdout, stderr } = await lab.cli.run(crash);
+      expect(code, stdout + stderr).toBe(0);
+      const columns = ":metadata.namespace,:metadata.labels.app,:..restartCount";
+      const pods = kubectl([
+        "get",
+        "pods",
+        "-A",
+        "-l",
+        "app in (web,cart)",
+        "-o",
+        `custom-columns=${columns}`,
+      ]);
+      expect(pods.replaceAll(/ +/g, " ").match(/^(shop|next-door) \w+ [^0].*/gm)).toEqual([
+        "shop web 1",
+      ]);
+    });
+
     test("recover needs no further permission", async () => {
       const [after, plan] = [lab.cli.newestRun(), join(lab.cli.dir, "killed.json")];
       const args = [...TARGET, ...IN_SHOP, "own-cluster/pod-eviction"];
