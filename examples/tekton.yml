@@ -7,7 +7,7 @@ spec:
   volumes:
     - { name: cluster, secret: { secretName: shop } }
   stepTemplate:
-    image: REGISTRY/firedrill:0.7.0-dev
+    image: REGISTRY/firedrill:0.7.0
     workingDir: /cluster
     envFrom: [{ secretRef: { name: bucket } }]
     env:
