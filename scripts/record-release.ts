@@ -1,6 +1,6 @@
 // Records what this version stores, as its archives in test/fixtures/released.
 //   node scripts/record-release.ts    (Linux, etcd, Docker, kind and Helm; about ten minutes)
-// FIREDRILL_KIND_IMAGE picks the nodes' image.
+// FIREDRILL_KIND_IMAGE picks the nodes' image. Docker must have the probing pod's image.
 // The archive keeps PATH and the path of Node, so leave your own folders out of both.
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -9,6 +9,7 @@ import { execa, type Options } from "execa";
 import { createSync, extract } from "tar";
 import { globSync } from "tinyglobby";
 import type { RunEvent } from "../src/core/records/event.ts";
+import { IMAGES } from "../src/core/versions.ts";
 import { wallNow } from "../src/util/clock.ts";
 import { packageFile } from "../src/util/files/package-files.ts";
 import { version } from "../src/util/version.ts";
@@ -125,6 +126,7 @@ async function recordUpgrade(): Promise<void> {
 }
 
 async function recordEviction(): Promise<void> {
+  await execa("kind", ["load", "docker-image", IMAGES.serviceProbe, "--name", "fixture-lab"]);
   const eviction = "--set namespaces=shop own-cluster/pod-eviction";
   await firedrill(`plan ${KIND} --out eviction-plan.json ${eviction}`);
   await firedrill(`run ${SIGNED} --plan eviction-plan.json`);

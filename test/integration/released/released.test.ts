@@ -345,6 +345,37 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     });
     for (const format of FORMATS) await runOk("report", "render", "--format", format, run);
   });
+
+  if (made < "0.7.0") return;
+
+  const brokenUpgrade = {
+    outcome: "failed",
+    workloads: expect.arrayContaining([
+      expect.objectContaining({
+        name: "orders/web",
+        causes: [expect.objectContaining({ id: "migration-breaks-old" })],
+      }),
+    ]),
+    tables: [{ changes: [{ kind: "renamed", column: "name", newName: "title" }] }],
+    probeErrors: [{ code: "HTTP 500" }],
+    notChecked: [{ kind: "image" }],
+  };
+  test.each([
+    [runOf("pod-eviction"), { outcome: "passed", run: { namespaces: ["shop"] } }],
+    [runOf("apiserver-all-lost"), { outcome: "passed", faults: [expect.anything()] }],
+    [runOf("upgrade", 1), brokenUpgrade],
+  ])("%s verifies, and keeps its findings", async (run, findings) => {
+    expect(await runOk("report", "verify", "--key", "test-run.pub", run)).toMatch(/ok +signature/);
+    expect(foldRunFolder(join(cwd, "reports", run))).toMatchObject(findings);
+    for (const format of FORMATS) await runOk("report", "render", "--format", format, run);
+  });
+
+  test("a plan's request and a drafted suite are read", async () => {
+    expect(readPlanFile(captureIo(cwd).io, "eviction-plan.json")).toMatchObject({
+      request: { playbooks: ["own-cluster/pod-eviction"], set: { namespaces: "shop" } },
+    });
+    await runOk("validate", "firedrill/suite.yaml");
+  });
 });
 
 test.each(readdirSync(join(archives, "buckets")))(
