@@ -91,7 +91,8 @@ function withOwnDisks(machines: Machines): void {
     const headline = machines.isK3s
       ? /INCONCLUSIVE The API's load balancer /
       : /INCONCLUSIVE "api-/;
-    const apiDown = /"api-[a-z]+" failed until Firedrill undid the fault/;
+    // Some requests reach a healthy member, so the last failure can come before the undo.
+    const apiDown = /"api-[a-z]+" failed until (just before )?Firedrill undid the fault/;
     for (const part of [headline, apiDown, /took over as leader/, /Writes recovered/])
       expect(output).toMatch(part);
   });
