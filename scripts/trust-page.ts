@@ -37,6 +37,9 @@ ${CLAIMS.map(section).join("\n\n")}
 `;
 }
 
+const TIME_UP = "not run, because the time was up";
+const AFTER_FIRST_SENTENCE = /(?:\n|\. [A-Z"]).*/s;
+
 function readProofs({ results }: Claim): readonly Proof[] {
   return Object.entries(results).map(([cluster, name]) =>
     readProof(cluster, `prove/results/${name}.json`),
@@ -81,11 +84,16 @@ function section(claim: Claim): string {
 
 function resultLines({ details, wording }: Claim, { figures, failures }: Proof): readonly string[] {
   const reword = (line: string): string => wording?.[line] ?? line;
+  const unrun = figures.filter((figure) => figure.startsWith(TIME_UP));
   return [
     ...figures
+      .filter((figure) => !unrun.includes(figure))
       .map(reword)
       .map((figure) => (details === undefined ? figure : figure.replaceAll(details, ""))),
-    ...failures.map((failure) => `**Missed:** ${reword(failure).replace(/\n.*/s, "")}`),
+    ...(unrun.length === 0 ? [] : [`${unrun.length} more were ${TIME_UP}`]),
+    ...failures.map(
+      (failure) => `**Missed:** ${reword(failure).replace(AFTER_FIRST_SENTENCE, "")}`,
+    ),
   ];
 }
 

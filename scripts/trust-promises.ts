@@ -58,6 +58,7 @@ export const CLAIMS: readonly Claim[] = [
     ],
     limits: [
       `**Weaknesses that we haven't seen are often missed.** In six complete blind trials of the main drills, between 1 and 3 of 6 cases got the right verdict with its cause. The four trials on kubeadm scored 1, 3, 3 and 2, and \`check\` found 1, 2, 3 and 2 of their weaknesses. The two on k3s scored 1 and 2, and \`check\` found 1 and none. These are the scores of first attempts. ${GRADED_BY_MODEL}`,
+      "None of the table's three misses on kubeadm is a false pass. The healthy drain failed because API reads timed out, on two cores that four nodes shared. One twin was stopped by a guard, which named its load balancer. The other twin failed on its replicas, and reported the pods' broken connections to the API only after that.",
       "In one of the kubeadm trials, a member with a corrupt log never came back after the drill stopped it. In another, no weakness passed, but four results didn't name their cause. One k3s trial included a harmless weakness, and a case without a healthy counterpart.",
       "**On a machine that is starved of CPU, healthy systems can fail.** On such a machine, 2 of 3 healthy runs on kind failed; the table leaves those runs out. One more blind trial on kubeadm could not be finished on such a machine: none of its three finished cases was right, and a healthy run failed.",
       "Each pair of runs counts once. The count for kubeadm includes one twin that a guard refuses to drill, and one twin that the playbook was changed to find.",
