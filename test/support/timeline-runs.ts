@@ -1,16 +1,15 @@
 // Runs for tests of the timeline: a real upgrade, and one of twenty workloads made from it.
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { RunRecord } from "../../src/core/records/record.ts";
 import { foldRunFolder } from "../../src/evidence/reports.ts";
 import type { PodLife } from "../../src/features/applications/core/pod-lives.ts";
 import { ENGLISH, type Language } from "../../src/text/say.ts";
 
-const SAMPLES = join(import.meta.dirname, "../../reports/samples/upgrade");
+/** The journal of an earlier sample, because each release records the samples again. */
+const UPGRADE = join(import.meta.dirname, "../fixtures/timeline-upgrade");
 
 export function upgradeRecord(language: Language = ENGLISH): RunRecord {
-  const run = readdirSync(SAMPLES).find((name) => name.includes("-upgrade-")) ?? "";
-  return foldRunFolder(join(SAMPLES, run), language);
+  return foldRunFolder(UPGRADE, language);
 }
 
 /** Of its workloads, the last seven failed, and the five before them changed. */
