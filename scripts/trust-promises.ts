@@ -47,6 +47,7 @@ export const CLAIMS: readonly Claim[] = [
     results: {
       kind: "detects-real-kind-managed-node-apiserver",
       "kubeadm by SSH": "detects-real-kubeadm",
+      "kubeadm by SSH, further pairs": "detects-real-kubeadm-node-drain-etcd-a-key",
       etcd: "detects-real-etcd",
       PostgreSQL: "detects-real-postgres",
     },
@@ -58,6 +59,7 @@ export const CLAIMS: readonly Claim[] = [
     ],
     limits: [
       `**Weaknesses that we haven't seen are often missed.** In six complete blind trials of the main drills, between 1 and 3 of 6 cases got the right verdict with its cause. The four trials on kubeadm scored 1, 3, 3 and 2, and \`check\` found 1, 2, 3 and 2 of their weaknesses. The two on k3s scored 1 and 2, and \`check\` found 1 and none. These are the scores of first attempts. ${GRADED_BY_MODEL}`,
+      "The two rows for kubeadm cover 16 of its 18 pairs. Two pairs are in both rows, and count twice. One of those is the drain whose healthy run failed in the first row; it passed in the second.",
       "None of the table's three misses on kubeadm is a false pass. The healthy drain failed because API reads timed out, on two cores that four nodes shared. One twin was stopped by a guard, which named its load balancer. The other twin failed on its replicas, and reported the pods' broken connections to the API only after that.",
       "In one of the kubeadm trials, a member with a corrupt log never came back after the drill stopped it. In another, no weakness passed, but four results didn't name their cause. One k3s trial included a harmless weakness, and a case without a healthy counterpart.",
       "**On a machine that is starved of CPU, healthy systems can fail.** On such a machine, 2 of 3 healthy runs on kind failed; the table leaves those runs out. One more blind trial on kubeadm could not be finished on such a machine: none of its three finished cases was right, and a healthy run failed.",
