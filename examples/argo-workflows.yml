@@ -17,7 +17,7 @@ spec:
         # Only for a pod that died. The next one finishes its undo first.
         retryStrategy: { limit: "1", retryPolicy: OnError }
         container:
-          image: REGISTRY/firedrill:0.7.0
+          image: REGISTRY/firedrill:0.8.0-dev
           workingDir: /cluster
           envFrom: [{ secretRef: { name: bucket } }]
           env: [{ name: FIREDRILL_REPORTS, value: "s3://drills/fleet" }]

@@ -7,7 +7,7 @@ spec:
   volumes:
     - { name: cluster, secret: { secretName: shop } }
   stepTemplate:
-    image: REGISTRY/firedrill:0.7.0
+    image: REGISTRY/firedrill:0.8.0-dev
     workingDir: /cluster
     envFrom: [{ secretRef: { name: bucket } }]
     env:
