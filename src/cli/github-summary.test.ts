@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { failedRecord, passedRecord } from "../../test/fixtures/record.ts";
 import type { RunRecord } from "../core/records/record.ts";
+import { inertText } from "../util/terminal-text.ts";
 import { reportToGithub } from "./github-summary.ts";
 
 let dir = "";
@@ -21,8 +22,8 @@ function captureOutput(
 ): { readonly out: string; readonly err: string } {
   let out = "";
   let err = "";
-  const stdout = { write: (text: string) => void (out += text), columns: 80 };
-  const stderr = { write: (text: string) => void (err += text), columns: 80 };
+  const stdout = { write: (text: string) => void (out += inertText(text)), columns: 80 };
+  const stderr = { write: (text: string) => void (err += inertText(text)), columns: 80 };
   reportToGithub({ cwd: "/", env: { GITHUB_STEP_SUMMARY: file }, stdout, stderr }, records, json);
   return { out, err };
 }

@@ -17,6 +17,7 @@ import {
 import { printLines } from "../text/layout.ts";
 import { type Language, messageText, say } from "../text/say.ts";
 import { redactMessage } from "../util/redact.ts";
+import { ownAnnotation } from "../util/terminal-text.ts";
 
 /** GitHub drops a step's entire summary above 1 MiB, including text from other writers. */
 const GITHUB_LIMIT_BYTES = 1024 * 1024;
@@ -57,7 +58,8 @@ export function writeToGithub(
   if (file === undefined || file === "") return;
   try {
     const report = render();
-    for (const line of report.annotations) (json ? io.stderr : io.stdout).write(`${line}\n`);
+    for (const line of report.annotations)
+      (json ? io.stderr : io.stdout).write(`${ownAnnotation(line)}\n`);
     const outputs = io.env["GITHUB_OUTPUT"];
     if (outputs !== undefined) appendFileSync(outputs, report.outputs);
     const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
@@ -80,7 +82,7 @@ export function reportSetUpToGithub(io: Io, error: FiredrillError, language: Lan
   const title = messageText(say`No drill was run`, language);
   const lines = [error.said, ...(error.advice === undefined ? [] : [say`Next: ${error.advice}`])];
   const text = printLines(lines.map(redactMessage), language);
-  io.stderr.write(`${command("error", title, text)}\n`);
+  io.stderr.write(`${ownAnnotation(command("error", title, text))}\n`);
   try {
     appendFileSync(file, `### ${title}\n\n<pre>${escapeHtml(plainText(text))}</pre>\n`);
   } catch (cause) {
@@ -91,7 +93,7 @@ export function reportSetUpToGithub(io: Io, error: FiredrillError, language: Lan
 export function annotateProblems(io: Io, problems: readonly Problem[]): void {
   for (const { file, line, code, message, hint } of problems)
     io.stderr.write(
-      `${command("error", code, hint === null ? message : `${message}: ${hint}`, { file: fromWorkspace(io, file), line })}\n`,
+      `${ownAnnotation(command("error", code, hint === null ? message : `${message}: ${hint}`, { file: fromWorkspace(io, file), line }))}\n`,
     );
 }
 

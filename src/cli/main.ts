@@ -10,6 +10,7 @@ import { missingFeature } from "../core/missing-feature.ts";
 import { EXIT } from "../core/outcome.ts";
 import { messageText } from "../text/say.ts";
 import { systemCode, writeAdvice } from "../util/files/write-error.ts";
+import { inertText } from "../util/terminal-text.ts";
 import { version } from "../util/version.ts";
 import { selectedBucket } from "./bucket/options.ts";
 import { type Command, type CommandHelp, parseOptions } from "./command.ts";
@@ -63,7 +64,8 @@ function finalExitCode(code: number, outputError: unknown): number {
 }
 
 /** Runs one command line; never throws. */
-export async function runCli(argv: readonly string[], raw: ProcessIo): Promise<number> {
+export async function runCli(argv: readonly string[], real: ProcessIo): Promise<number> {
+  const raw = { ...real, stdout: guardSink(real.stdout), stderr: guardSink(real.stderr) };
   const io = { ...raw, stdout: wrapLines(raw.stdout), stderr: wrapLines(raw.stderr) };
   let asked: { readonly help: CommandHelp; readonly args: readonly string[] } | null = null;
   try {
@@ -104,6 +106,17 @@ export async function runCli(argv: readonly string[], raw: ProcessIo): Promise<n
     const { errorLanguage } = await import("./lang.ts");
     return renderError(error, io, await errorLanguage(io, asked.help, asked.args));
   }
+}
+
+/** Everything that a command prints passes here, after it was wrapped. */
+function guardSink(sink: Sink): Sink {
+  return {
+    write: (text) => sink.write(inertText(text)),
+    isTerminal: sink.isTerminal === true,
+    get columns() {
+      return sink.columns;
+    },
+  };
 }
 
 async function runCommand(command: Command, args: readonly string[], io: Io): Promise<number> {

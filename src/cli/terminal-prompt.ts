@@ -3,6 +3,7 @@
 import { createInterface, type Interface } from "node:readline/promises";
 import { type Io, noTerminalError, type Sink } from "../app/io.ts";
 import { wrapOutput } from "../report/wrap-output.ts";
+import { inertText } from "../util/terminal-text.ts";
 
 type Streams = Pick<NodeJS.Process, "stdin" | "stdout" | "stderr">;
 
@@ -36,7 +37,9 @@ export function terminalPrompt(
       try {
         return await new Promise((resolve, reject) => {
           reader
-            .question(`${wrapOutput(question, stderr.columns || Infinity)}\n> `, { signal })
+            .question(`${inertText(wrapOutput(question, stderr.columns || Infinity))}\n> `, {
+              signal,
+            })
             .then(resolve, reject);
           // readline leaves the question open when its input ends.
           reader.once("close", () =>

@@ -1,6 +1,7 @@
 // Prints a playbook's problems, as a compiler would or as JSON.
 import type { Problem } from "../core/playbook.ts";
 import { codeFrame, printable } from "../util/code-frame.ts";
+import { styled } from "../util/terminal-text.ts";
 
 /**
  * Renders each problem as `file:line:col: message [code]`, the source line with a caret, and a
@@ -21,8 +22,7 @@ export function renderProblems(
  * the code frame.
  */
 export function renderProblem(problem: Problem, text: string | undefined, color: boolean): string {
-  const paint = (style: number, shown: string): string =>
-    color ? `\u001b[${style}m${shown}\u001b[0m` : shown;
+  const paint = (style: number, shown: string): string => (color ? styled(style, shown) : shown);
   // An unreadable suite entry does have a position.
   const isEntry = problem.code === "unreadable" && problem.line > 1;
   const source = problem.code === "unreadable" && !isEntry ? undefined : text;

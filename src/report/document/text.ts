@@ -2,6 +2,7 @@
 
 import { concat, joinWith, printLines } from "../../text/layout.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
+import { styled } from "../../util/terminal-text.ts";
 import { commandLines, displayWidth, padColumns, wrapColumns, wrapper } from "../columns.ts";
 import { NO_VALUE } from "../format.ts";
 import { oneLine, plainText } from "../html/escape.ts";
@@ -60,7 +61,7 @@ export function inlineText(inline: Inline): Text {
 }
 
 function paint(text: string, style: keyof typeof STYLES, { color }: TextOptions): string {
-  return color ? `\u001b[${STYLES[style]}m${text}\u001b[0m` : text;
+  return color ? styled(STYLES[style], text) : text;
 }
 
 function blockLines(block: Block | false, options: TextOptions): Lines {

@@ -4,6 +4,7 @@
 import { color, Listr } from "listr2";
 import type { EventData } from "../../core/records/event.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
+import { inertText, ownCodes } from "../../util/terminal-text.ts";
 import { cutColumns } from "../columns.ts";
 import { oneLine } from "../html/escape.ts";
 import { liveStrips } from "../run/strips.ts";
@@ -14,10 +15,10 @@ import { type Progress, progressLine } from "./progress.ts";
 
 const LINE_MARKS: Partial<Record<ProgressLine["kind"], string>> = { bad: "✗ ", warn: "! " };
 const PHASE_MARKS: Readonly<Record<PhaseMark, string>> = {
-  done: color.green("✔"),
-  over: color.dim("•"),
-  doubt: color.yellow("!"),
-  failed: color.red("✖"),
+  done: ownCodes(color.green("✔")),
+  over: ownCodes(color.dim("•")),
+  doubt: ownCodes(color.yellow("!")),
+  failed: ownCodes(color.red("✖")),
 };
 
 const REDRAW_EVERY_MS = 250;
@@ -61,7 +62,8 @@ export function ttyProgress(
   let live: { view: TaskView | null; last: string; readonly close: () => void } | null = null;
   let drawing: Promise<unknown> = Promise.resolve();
   let drawnAtMs = 0;
-  const fit = (line: string): string => cutColumns(line, terminal.columns - MARGIN);
+  // listr2 writes to the terminal by itself.
+  const fit = (line: string): string => cutColumns(inertText(line), terminal.columns - MARGIN);
   const draw = (): void => {
     const [phase, left] = [phases.at(-1), follower.timeLeft()];
     if (live?.view == null || phase === undefined) return;
@@ -70,7 +72,7 @@ export function ttyProgress(
     );
     const lines = [
       ...(live.last === "" ? [] : [fit(live.last)]),
-      ...strips.lines(terminal.columns),
+      ...strips.lines(terminal.columns).map(inertText),
     ];
     if (lines.length > 0) live.view.output = lines.join("\n");
   };

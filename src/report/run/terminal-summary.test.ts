@@ -6,6 +6,7 @@ import {
   RECORDS,
 } from "../../../test/fixtures/record.ts";
 import { unsafeCharacters } from "../../../test/support/markup-check.ts";
+import { inertText } from "../../util/terminal-text.ts";
 import { renderSummary } from "./document.ts";
 
 test("--verbose adds the details below the same first screen", () => {
@@ -29,7 +30,9 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
 
 test("escape sequences appear only with colour", () => {
   expect(renderSummary(passedRecord(), { color: false, width: 80 })).not.toContain("\u001b");
-  expect(renderSummary(passedRecord(), { color: true, width: 80 })).toContain("\u001b[32m");
+  expect(inertText(renderSummary(passedRecord(), { color: true, width: 80 }))).toContain(
+    "\u001b[32m",
+  );
 });
 
 test("a run left broken shows the recover command", () => {
@@ -37,7 +40,7 @@ test("a run left broken shows the recover command", () => {
     color: true,
     width: 200,
   }).split("\n");
-  expect(word).toContain("[31m✗ STILL BROKEN (");
+  expect(inertText(word)).toContain("[31m✗ STILL BROKEN (");
   expect(rest.at(-2)).toMatch(/^ {2}firedrill recover 2026/);
 });
 

@@ -13,6 +13,7 @@ import { concat, joinDetails, storedEnglish } from "../../../text/layout.ts";
 import { joinNames } from "../../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
+import { styled } from "../../../util/terminal-text.ts";
 import type { FoldedExercise } from "../core/records/exercise-record.ts";
 import { clockTime, exerciseEnvironment } from "./summary.ts";
 
@@ -134,7 +135,7 @@ export function exerciseBoard(language: Language, hasLease: boolean): Board {
           plainText(messageText(text, language)).replace(/[\n\t]/g, " "),
           columns,
         );
-        return color ? `\u001b[${STYLE[style]}m${line}\u001b[0m` : line;
+        return color ? styled(STYLE[style], line) : line;
       });
     },
   };

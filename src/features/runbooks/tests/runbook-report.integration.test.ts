@@ -17,6 +17,7 @@ import { renderJunit } from "../../../report/run/junit.ts";
 import { runPhases } from "../../../report/run/phases.ts";
 import { ENGLISH, messageText } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
+import { inertText } from "../../../util/terminal-text.ts";
 import { withPreviousRun } from "../../audit/evidence/previous-run.ts";
 import { collectNames, redactRun } from "../../audit/evidence/redact/run.ts";
 import { makeTokens } from "../../audit/evidence/redact/tokens.ts";
@@ -95,7 +96,7 @@ test("GitHub annotates the runbook's line, from the repository's root", () => {
   const io = {
     cwd: "/repo/a,b",
     env: { GITHUB_WORKSPACE: "/repo", GITHUB_STEP_SUMMARY: join(root, "summary") },
-    stdout: { write: (line: string) => lines.push(line) },
+    stdout: { write: (line: string) => lines.push(inertText(line)) },
   };
   reportToGithub(
     io as unknown as Parameters<typeof reportToGithub>[0],

@@ -12,6 +12,7 @@ import { storedEnglish } from "../../../../text/layout.ts";
 import { type Language, messageJson, messageText, say, type Text } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import { every, monoMs, wallNow } from "../../../../util/clock.ts";
+import { ownCodes } from "../../../../util/terminal-text.ts";
 import { guideRunbooks } from "../../../runbooks/cli/progress/guide.ts";
 import { TYPED_AHEAD_MS } from "../../../runbooks/cli/progress/runbook-prompt.ts";
 import type { ExerciseDisplay, Screen } from "../../app/display.ts";
@@ -23,12 +24,10 @@ import { describeAnswer } from "../../measure/timeline.ts";
 import { exerciseBoard, stopInstructions } from "../../report/board.ts";
 
 const REDRAW_EVERY_MS = 500;
-const [HOME, CLEAR_SCREEN, CLEAR_LINE, CLEAR_BELOW] = [
-  "\u001b[H",
-  "\u001b[2J",
-  "\u001b[K",
-  "\u001b[J",
-];
+const HOME = ownCodes("\u001b[H");
+const CLEAR_SCREEN = ownCodes("\u001b[2J");
+const CLEAR_LINE = ownCodes("\u001b[K");
+const CLEAR_BELOW = ownCodes("\u001b[J");
 
 export const exerciseDisplay: ExerciseDisplay = { openScreen, stepPrompt };
 
