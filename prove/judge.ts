@@ -12,6 +12,8 @@ import { changes, readState, type State } from "../test/ssh/support/console.ts";
 
 /** Below the link delay that the matrix injects, and far above normal write latency. */
 const SLOW_MS = 700;
+/** An interrupted restore keeps the old data on purpose. */
+const KEPT = /fd-[a-z0-9-]+-kept\b/;
 
 /**
  * Differences from the initial state, after up to `withinMs` to settle. `serviceOnly` ignores files
@@ -91,7 +93,9 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
     leases: withKubernetes ? "" : await etcdctl("lease", "list"),
     processes: processesNaming(dir).map(processText).toSorted().join(", "),
     files: ["members/m1", "members/m2", "members/m3", "snapshots", "scratch"].map((folder) =>
-      readdirSync(join(dir, folder)).join(" "),
+      readdirSync(join(dir, folder))
+        .filter((name) => !KEPT.test(name))
+        .join(" "),
     ),
     pki: Object.fromEntries(
       readdirSync(join(dir, "pki")).map((name) => [name, fileDigest(join(dir, "pki", name))]),
@@ -120,7 +124,11 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
 export async function judgeNodes(machines: Parameters<typeof readState>[0]): Promise<Differs> {
   // A restore gives etcd a new id.
   const state = async (): Promise<State> =>
-    new Set([...(await readState(machines))].filter((line) => !line.includes('"cluster_id"')));
+    new Set(
+      [...(await readState(machines))].filter(
+        (line) => !line.includes('"cluster_id"') && !KEPT.test(line),
+      ),
+    );
   const before = await state();
   // A judge that can't read the cluster would never find a change.
   if (

@@ -6,6 +6,7 @@ import type { ErrorCode, FailureCode } from "./errors.ts";
 import type { Pair } from "./etcd/partition.ts";
 import type { FaultGoal } from "./fault-goal.ts";
 import type { Permission } from "./kube/permission.ts";
+import type { NoReturn } from "./no-return.ts";
 import type { Op } from "./operations/index.ts";
 import type { NodeFault } from "./planning/node-fault.ts";
 import type { ProbeSpec } from "./probe.ts";
@@ -85,7 +86,9 @@ export interface StepPlan {
    * recorded.
    */
   readonly undo: readonly Op[];
-  /** Undo timeout in ms. Defaults to three minutes (UNDO_BUDGET_MS in runner/undo/undo.ts). */
+  /** Set if `undo` would discard writes once a part of `recovers` has run. */
+  readonly noReturn?: NoReturn;
+  /** Undo timeout in ms. Defaults to three minutes (UNDO_BUDGET_MS in runner/undo/timer.ts). */
   readonly undoWithinMs?: number;
   /**
    * Minimum time budget in ms for `breaks` and `recovers`, excluding the hold. Defaults to the

@@ -44,6 +44,7 @@ const DURABLE: ReadonlySet<EventBody["type"]> = new Set<EventBody["type"]>([
   "step.undone",
   "step.settled",
   "step.reopened",
+  "step.turned",
   "step.cleaned",
   "change.rollback",
   "deadman.armed",

@@ -143,10 +143,16 @@ function wordFromData(plan: Plan): Plan {
 
 /** Older digests don't cover these operations. */
 function renderCleanup({ digestVersion, steps }: Plan): readonly string[] {
-  const lines = steps.flatMap(({ operations }, index) =>
-    (operations?.cleanup ?? []).map((op) => `  Step ${index + 1}: ${formatOperation(op)}`),
-  );
-  return digestVersion === undefined || lines.length === 0 ? [] : ["Clean-up:", ...lines, ""];
+  const renderPhase = (title: string, phase: "finish" | "cleanup"): readonly string[] => {
+    const lines = steps.flatMap(({ operations }, index) =>
+      (operations?.[phase] ?? []).map((op) => `  Step ${index + 1}: ${formatOperation(op)}`),
+    );
+    return digestVersion === undefined || lines.length === 0 ? [] : [title, ...lines, ""];
+  };
+  return [
+    ...renderPhase("In place of the undo, after the point of no return:", "finish"),
+    ...renderPhase("Clean-up:", "cleanup"),
+  ];
 }
 
 /** The defaults that v2 supplied, and the harm that the playbook accepts. */

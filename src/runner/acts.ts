@@ -70,9 +70,10 @@ export async function performOps(
   phase: ActPhase,
   ops: readonly Op[],
   signal: AbortSignal,
+  firstIndex = 0,
 ): Promise<readonly Json[]> {
   const evidence: Json[] = [];
-  for (const batch of batchOps(ops)) {
+  for (const batch of batchOps(ops, firstIndex)) {
     signal.throwIfAborted();
     const done = await Promise.allSettled(
       batch.map(async (numbered) => {
@@ -104,7 +105,7 @@ export async function performOps(
 export async function performOpsWithRetries(
   context: Retrying,
   step: string,
-  phase: "undo" | "cleanup",
+  phase: Exclude<ActPhase, "break">,
   ops: readonly Op[],
   signal: AbortSignal,
   onWait?: (done: number) => Promise<void>,

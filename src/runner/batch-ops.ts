@@ -10,10 +10,11 @@ export interface Numbered {
 }
 
 /** Groups operations, in order, into batches that may run concurrently. */
-export function batchOps(ops: readonly Op[]): readonly (readonly Numbered[])[] {
+export function batchOps(ops: readonly Op[], firstIndex = 0): readonly (readonly Numbered[])[] {
   const batches: Numbered[][] = [];
   let last: string | null = null;
-  for (const [index, op] of ops.entries()) {
+  for (const [place, op] of ops.entries()) {
+    const index = firstIndex + place;
     const kind = batchKey(op);
     const batch = batches.at(-1);
     if (

@@ -9,12 +9,13 @@ import { deleteRunCanaries, deleteRunKeys } from "../core/operations/builders.ts
 import type { Op } from "../core/operations/index.ts";
 import { patientKube } from "../core/patient-kube.ts";
 import { SERVICE_PROBE } from "../core/records/customers.ts";
-import type { AssertionChecked, SentinelCheck } from "../core/records/event.ts";
+import type { AssertionChecked, SentinelCheck, StepIntent } from "../core/records/event.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { atSite, splitBySite } from "../core/sites/sites.ts";
 import { programNamespaces, programPod } from "../core/target/playbook-needs.ts";
-import type { Target } from "../core/target/target.ts";
-import type { Journal } from "../journal/journal.ts";
+import type { Residue, Target } from "../core/target/target.ts";
+import { type Journal, readJournal } from "../journal/journal.ts";
+import { judge } from "../measure/fold/fold.ts";
 import { joinChecks } from "../probes/compare-sentinel.ts";
 import { unreadCheck } from "../probes/sentinel-check.ts";
 import { type Message, say } from "../text/say.ts";
@@ -30,6 +31,7 @@ import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
 import { ABORTED_WAIT_MS } from "./settle.ts";
 import type { StepContext } from "./steps/context.ts";
+import { sparingOldData } from "./undo/no-return.ts";
 import { checkData } from "./watch/verify-data.ts";
 
 /** Time allowed for the residue scan. */
@@ -233,6 +235,25 @@ async function removeEarlyCanaries(
   );
 }
 
+/** The data from before a restore is deleted only by a run that has passed. */
+function listDueCleanup({ cleanup }: StepIntent, { target, journal }: StepContext): readonly Op[] {
+  const sparing = sparingOldData(cleanup);
+  if (sparing.length === cleanup.length || target.throwAway) return cleanup;
+  return judge(readJournal(journal.file).events).outcome === "passed" ? cleanup : sparing;
+}
+
+function noteKeptData(
+  { target, journal, residueBefore = [] }: StepContext,
+  found: readonly Residue[],
+): void {
+  for (const { kind, tag, message, what } of target.throwAway ? [] : found)
+    if (kind === "data-kept" && !residueBefore.some((was) => was.tag === tag))
+      appendIfPossible(journal, {
+        type: "note",
+        data: { kind: "warning", ...recordField("text", message ?? what) },
+      });
+}
+
 /**
  * Removes what procedures kept on purpose and what measuring wrote, then scans for other residue.
  */
@@ -252,7 +273,7 @@ export async function cleanUp(
         atSite(context, intent.site),
         intent.step,
         "cleanup",
-        intent.cleanup,
+        listDueCleanup(intent, context),
         budget.signal,
       );
       if (failures.length === 0)
@@ -274,6 +295,7 @@ export async function cleanUp(
   using scanBudget = deadline(say`looking for leftovers`, RESIDUE_BUDGET_MS);
   try {
     const found = await findResidue(options.target, scanBudget.signal);
+    if (context !== null) noteKeptData(context, found);
     appendIfPossible(journal, {
       type: "residue.scanned",
       data: { found: countNewStops(found, context?.residueBefore ?? found) },

@@ -54,7 +54,7 @@ async function runWithTrouble(name: string, nth: number, trouble: (stage: Stage)
   await settle(run.world);
   const problems = [
     ...listDamage(run.world),
-    ...listLeftovers(run.world),
+    ...listLeftovers(run.world, true),
     ...(run.leftBroken ? run.reasons : []),
   ];
   return problems.map((problem) => `operation ${nth}, ${operations[nth - 1]}: ${problem}`);

@@ -9,8 +9,12 @@ import { at, drill, listEvents } from "../simulator/drill.ts";
 
 const released = readReleasedPlaybooks("0.5.0");
 
+/** Their plans approved an undo that loses acknowledged writes, and have to be made again. */
+const HAS_UNSAFE_UNDO =
+  /^(control-plane-restore|demo|etcd-force-new-cluster|etcd-snapshot-restore|total-loss-restore)$/;
+
 describe.each(["disposable", "staging"] as const)("on a %s cluster", (environment) => {
-  test.each(Object.entries(digests[environment]))("%s keeps its digest", async (name, digest) => {
+  test.each(Object.entries(digests[environment]))("the digest of %s", async (name, digest) => {
     const run = await drill(currentName(name), {
       text: released.get(name) ?? "",
       seed: 1,
@@ -18,6 +22,7 @@ describe.each(["disposable", "staging"] as const)("on a %s cluster", (environmen
       before: () => ({ approvedPlan: digest }),
       onEvent: at("plan.resolved", ({ interrupt }) => interrupt()),
     });
-    expect(listEvents(run, "plan.resolved")[0]?.digest, run.summary).toBe(digest);
+    const kept = listEvents(run, "plan.resolved")[0]?.digest === digest;
+    expect(kept, run.summary).toBe(!HAS_UNSAFE_UNDO.test(name));
   });
 });

@@ -3,9 +3,10 @@
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { type Direction, listKeeps } from "../../src/core/no-return.ts";
 import type { Playbook } from "../../src/core/playbook.ts";
 import type { RunEvent } from "../../src/core/records/event.ts";
-import { openIntents } from "../../src/core/records/open-intents.ts";
+import { findDirection, openIntents } from "../../src/core/records/open-intents.ts";
 import type { Target } from "../../src/core/target/target.ts";
 import type { Adapters } from "../../src/runner/adapters.ts";
 import { listActive } from "../../src/runner/state.ts";
@@ -40,6 +41,12 @@ export interface CrashPoint {
   readonly after: string;
   /** The journal has a step that is neither undone nor complete. */
   readonly hasOpenStep: boolean;
+  /** The open step that has a point of no return, and the direction in which it has to end. */
+  readonly procedure: {
+    readonly step: string;
+    readonly direction: Direction | null;
+    readonly keeps: boolean;
+  } | null;
   readonly world: SavedWorld;
   readonly files: ReadonlyMap<string, Buffer>;
 }
@@ -57,9 +64,16 @@ export function takePoint(
   const paths = readdirSync(home, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !/\.(lock|reserve)$/.test(entry.name))
     .map(({ parentPath, name }) => join(parentPath, name));
+  const open = openIntents(events);
+  const [procedure = null] = open.flatMap(({ step, noReturn }) =>
+    noReturn
+      ? [{ step, direction: findDirection(events, step), keeps: listKeeps(noReturn).length > 0 }]
+      : [],
+  );
   return {
     after,
-    hasOpenStep: openIntents(events).length > 0,
+    hasOpenStep: open.length > 0,
+    procedure,
     world: saveWorld(world),
     files: new Map(paths.map((path) => [path, readFileSync(path)])),
   };

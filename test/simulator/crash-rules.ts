@@ -11,11 +11,18 @@ import {
   type RecordedRun,
   takePoint,
 } from "./crash-points.ts";
-import { DEGRADED, listLeftovers, watchOutages, writeAsApplication } from "./inspect.ts";
+import {
+  DEGRADED,
+  keepsOldData,
+  LOST,
+  listLeftovers,
+  watchOutages,
+  writeThroughout,
+} from "./inspect.ts";
 import { isElecting } from "./model/etcd.ts";
 import { scanMachines } from "./model/residue.ts";
 import { listWriters } from "./model/sites.ts";
-import { awaitTimers, NEVER } from "./model/timers.ts";
+import { awaitTimers, NEEDS_RECOVER, NEVER } from "./model/timers.ts";
 import type { World } from "./model/world.ts";
 import { finishRunbooks } from "./runbooks.ts";
 
@@ -29,16 +36,21 @@ function mayNeedPeople({ sites, stepsTaken }: World): boolean {
   return sites.primary.isFenced || stepsTaken.size > 0;
 }
 
-/**
- * The undo of a restore or an upgrade goes back to the copy that it has kept, and loses newer
- * writes.
- */
-function hasOlderData({ playbook, clusters }: World): boolean {
+/** The rollback of an unfinished upgrade goes back to its snapshot, and loses newer writes. */
+function willRollBack({ clusters }: World, { hasOpenStep, procedure }: CrashPoint): boolean {
   const copies = clusters.flatMap((cluster) => [...scanMachines(cluster)]);
   return (
-    playbook.guards.allowDataLoss &&
-    copies.some(({ kind }) => kind === "data-aside" || kind === "upgrade-aside")
+    hasOpenStep &&
+    procedure?.direction !== "forward" &&
+    copies.some(({ kind }) => kind === "upgrade-aside")
   );
+}
+
+/** Starts a client that writes from the crash on. The result lists what it must not have seen. */
+function startClient(world: World, point: CrashPoint): () => string[] {
+  const mayLose = willRollBack(world, point);
+  const listProblems = writeThroughout(world, "/app/after-the-crash");
+  return () => listProblems().filter((problem) => !(mayLose && problem === LOST));
 }
 
 export interface Checked {
@@ -50,8 +62,7 @@ export interface Checked {
 /** `recover` runs at once. */
 export async function checkRecover(run: RecordedRun, point: CrashPoint): Promise<Checked> {
   const aftermath = await crashAt(run, point);
-  const isLost = writeAsApplication(aftermath.world, "/app/at-the-crash");
-  const mayLose = hasOlderData(aftermath.world) && point.hasOpenStep;
+  const listClientProblems = startClient(aftermath.world, point);
   // After a verified undo, pods may still be starting, and etcd electing.
   const hidden = run.listDamage(aftermath.world).find((damage) => damage !== DEGRADED);
   const isHidden =
@@ -59,7 +70,7 @@ export async function checkRecover(run: RecordedRun, point: CrashPoint): Promise
     !aftermath.world.clusters.some(isElecting) &&
     (await givesAllClear(run, aftermath));
   const checked = await recoverAndInspect(run, aftermath, point);
-  if (isLost() && !mayLose) checked.problems.push("an acknowledged write was lost");
+  checked.problems.push(...listClientProblems());
   if (isHidden) checked.problems.push(`status hides that ${hidden}`);
   return checked;
 }
@@ -75,8 +86,9 @@ export async function checkSecondRecover(run: RecordedRun, point: CrashPoint): P
   let hasUndone = false;
   const left = await first.recover(({ type, data }) => {
     // An earlier step's undo, such as removing a snapshot, must not hide the last step's.
-    if (type === "act" && data.phase === "undo" && !hasUndone) lastUndo = takePoint(stage, type);
-    hasUndone ||= type === "step.undone";
+    if (type === "act" && /^(undo|recover)$/.test(data.phase) && !hasUndone)
+      lastUndo = takePoint(stage, type);
+    hasUndone ||= type === "step.undone" || type === "step.settled";
   });
   if (lastUndo === undefined || left.length > 0) return { problems: [], neededPeople: false };
   const problems: string[] = [];
@@ -85,12 +97,12 @@ export async function checkSecondRecover(run: RecordedRun, point: CrashPoint): P
   );
   for (const way of hasStops ? ["recover", "timers"] : ["recover"]) {
     const { world, recover } = await crashAt(run, lastUndo);
-    const isLost = writeAsApplication(world, "/app/after-the-repair");
     const outages = watchOutages(world);
+    const listClientProblems = writeThroughout(world, "/app/after-the-repair");
     if (way === "timers") await world.clock.run(() => Promise.all(world.clusters.map(awaitTimers)));
     problems.push(...(await recover()).map((what) => `recover gave up: ${what}`));
     problems.push(...[...outages].map((what) => `${way} took ${what} down`));
-    if (isLost()) problems.push(`${way} lost an acknowledged write`);
+    problems.push(...listClientProblems().map((problem) => `by ${way}, ${problem}`));
   }
   return { problems, neededPeople: false };
 }
@@ -100,26 +112,40 @@ export async function checkTimers(run: RecordedRun, point: CrashPoint): Promise<
   const aftermath = await crashAt(run, point);
   const { world } = aftermath;
   const hadTimers = world.clusters.some(({ state }) => state.timers.size > 0);
-  const mayLose = hasOlderData(world) && hadTimers;
-  const isLost = writeAsApplication(world, "/app/at-the-crash");
+  const isTurning =
+    point.procedure !== null &&
+    ![...world.cluster().state.timers.keys()].some((id) =>
+      id.endsWith(`/${point.procedure?.step}`),
+    );
+  const listClientProblems = startClient(world, point);
   await world.clock.run(() => Promise.all(world.clusters.map(awaitTimers)));
   await settle(world);
   const damage = run.listDamage(world);
-  const problems = mayNeedPeople(world) ? [] : [...damage];
+  // No timer acts while a procedure turns, and none joins a server to a restored cluster.
+  const mayStayDown = mayNeedPeople(world) || isTurning || servesWithoutAll(world);
+  const problems = mayStayDown ? [] : [...damage];
   if (listWriters(world).length > 1) problems.push("both sites write");
-  if (isLost() && !mayLose) problems.push("an acknowledged write was lost");
   if (damage.length > 0 && (await givesAllClear(run, aftermath)))
     problems.push(`status hides that ${damage[0]}`);
   if (hadTimers) {
-    const isLostLater = writeAsApplication(world, "/app/after-the-timers");
+    const listLaterProblems = writeThroughout(world, "/app/after-the-timers");
     problems.push(
       ...(await recoverAndInspect(run, aftermath, point)).problems.map(
         (problem) => `after a late recover: ${problem}`,
       ),
     );
-    if (isLostLater()) problems.push("a late recover lost an acknowledged write");
+    problems.push(...listLaterProblems().map((problem) => `after the timers, ${problem}`));
   }
+  problems.push(...listClientProblems());
   return { problems, neededPeople: damage.length > 0 };
+}
+
+function servesWithoutAll({ clusters }: World): boolean {
+  return clusters.some(
+    ({ etcd, state }) =>
+      etcd.leader !== null &&
+      [...state.timers.values()].some(({ timer }) => timer.detail.endsWith(NEEDS_RECOVER)),
+  );
 }
 
 /** Whether `firedrill status` says that nothing is broken. */
@@ -156,8 +182,10 @@ async function recoverAndInspect(
   problems.push(
     ...left.map((what) => `recover gave up: ${what}`),
     ...run.listDamage(world),
-    ...listLeftovers(world).map((what) => `left ${what}`),
+    ...listLeftovers(world, true).map((what) => `left ${what}`),
   );
+  if (point.procedure?.direction === "forward" && point.procedure.keeps && !keepsOldData(world))
+    problems.push("the data from before the restore is gone");
   if (listActive(run.home).length > 0) problems.push("the run is still open");
   if (outcome === undefined) problems.push("the journal has no verdict");
   if (outcome === "passed" && !["run.finished", "run.sealed"].includes(point.after))

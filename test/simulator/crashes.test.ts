@@ -2,10 +2,9 @@
 
 import { expect, test } from "vitest";
 import type { Op } from "../../src/core/operations/index.ts";
-import { crashAt, recordCrashPoints } from "./crash-points.ts";
+import { recordCrashPoints } from "./crash-points.ts";
 import { checkPoints, checkRecover, checkTimers } from "./crash-rules.ts";
 import { nameSeedOnFailure } from "./drill.ts";
-import { awaitTimers } from "./model/timers.ts";
 import { registry } from "./playbooks.ts";
 
 test.each([
@@ -38,17 +37,4 @@ test("the rules notice a drill that has lost its undo", async () => {
   if (point === undefined) throw new Error("no member was stopped");
   for (const check of [checkRecover, checkTimers])
     expect((await check(run, point)).problems).toContain("not every member takes writes");
-});
-
-test("recover reports a timer that has undone a completed procedure", async () => {
-  using run = await recordCrashPoints("etcd/force-new-cluster");
-  const point = run.points.find(({ after }) => after === "step.settled");
-  if (point === undefined) throw new Error("the procedure did not complete");
-  for (const hasFired of [false, true]) {
-    const { world, recover } = await crashAt(run, point);
-    if (hasFired) await world.clock.run(() => awaitTimers(world.cluster()));
-    const notes: string[] = [];
-    await recover(({ type, data }) => type === "note" && notes.push(data.text));
-    expect(notes.some((note) => note.includes("newer writes are lost"))).toBe(hasFired);
-  }
 });

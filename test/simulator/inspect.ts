@@ -1,8 +1,9 @@
 // Judges the model by looking at it, without anything that the product has reported.
 import { isDeepStrictEqual } from "node:util";
+import { isKeptTag } from "../../src/core/etcd/kept-data.ts";
 import type { Node, Workload } from "../../src/core/kube/objects.ts";
 import { SAMPLE } from "../../src/core/probe.ts";
-import { hashKeySpace } from "../support/fake-cluster.ts";
+import { hashKeySpace, hasSecondCluster } from "../support/fake-cluster.ts";
 import { isAlive } from "../support/fake-components.ts";
 import type { Cluster } from "./model/cluster.ts";
 import { askMember, commit } from "./model/etcd.ts";
@@ -14,7 +15,7 @@ import type { World } from "./model/world.ts";
 export const DEGRADED = "Kubernetes is degraded";
 
 /** Copies that take space and break nothing. */
-const COPIES = /-aside$|^routes-kept$/;
+const COPIES = /-aside$|-kept$/;
 
 /** What the cluster's owners have set. */
 function readSettings({ kube, etcd, machines }: Cluster) {
@@ -63,12 +64,15 @@ export function watchDamage(healthy: World): (world: World) => string[] {
   };
 }
 
-export function listLeftovers({ clusters }: World): string[] {
+/** `mayKeep` leaves out the data and keys that a restore keeps unless its run passes. */
+export function listLeftovers({ clusters }: World, mayKeep = false): string[] {
   return clusters.flatMap((cluster) => {
     const { etcd, kube, state } = cluster;
     const keys = [...etcd.members.values()].flatMap(({ data }) => [...(data?.kv.keys() ?? [])]);
     return [
-      ...[...scanMachines(cluster)].filter(({ kind }) => COPIES.test(kind)).map(({ what }) => what),
+      ...[...scanMachines(cluster)]
+        .filter(({ kind, harmless }) => COPIES.test(kind) && !(mayKeep && harmless === true))
+        .map(({ what }) => what),
       ...[...state.timers.keys()].map((id) => `timer ${id}`),
       ...[...etcd.files.keys()].map((file) => `file ${file}`),
       ...keys.filter((key) => key.startsWith("/firedrill/")).slice(0, 1),
@@ -85,15 +89,41 @@ function hasKey({ etcd }: Cluster, key: string): boolean {
 }
 
 /**
- * An application writes a key wherever etcd serves. The result tells whether an acknowledged write
- * is gone.
+ * An application writes a new key wherever etcd serves: now, and after every later change to the
+ * world. The result lists what has gone wrong for it.
  */
-export function writeAsApplication({ clusters }: World, key: string): () => boolean {
-  const serving = clusters.filter(
-    (each) => each.etcd.leader !== null && askMember(each, each.etcd.leader, "write") === SAMPLE.ok,
+export function writeThroughout(world: World, prefix: string): () => string[] {
+  const acknowledged: [Cluster, string][] = [];
+  let wasSplit = false;
+  const write = () => {
+    for (const cluster of world.clusters) {
+      const { leader } = cluster.etcd;
+      wasSplit ||= hasSecondCluster(cluster.etcd);
+      if (leader === null || askMember(cluster, leader, "write") !== SAMPLE.ok) continue;
+      const key = `${prefix}/${acknowledged.length}`;
+      commit(cluster, key, "acknowledged");
+      acknowledged.push([cluster, key]);
+    }
+  };
+  const { onChange } = world;
+  world.onChange = (what) => {
+    onChange(what);
+    write();
+  };
+  write();
+  return () => [
+    ...(acknowledged.some(([cluster, key]) => !hasKey(cluster, key)) ? [LOST] : []),
+    ...(wasSplit ? ["two etcd clusters served at once"] : []),
+  ];
+}
+
+export const LOST = "an acknowledged write was lost";
+
+/** Whether every member has the data from before a restore, out of any undo's reach. */
+export function keepsOldData({ clusters }: World): boolean {
+  return clusters.every(({ etcd }) =>
+    [...etcd.members.values()].every(({ asides }) => [...asides.keys()].some(isKeptTag)),
   );
-  for (const cluster of serving) commit(cluster, key, "acknowledged");
-  return () => serving.some((cluster) => !hasKey(cluster, key));
 }
 
 /** Collects the members and API servers that serve now, and stop serving after any later change. */

@@ -4,7 +4,7 @@ import { crashAt, recordCrashPoints } from "./crash-points.ts";
 import { checkSecondRecover } from "./crash-rules.ts";
 import { watchOutages } from "./inspect.ts";
 
-test("recover stops nothing before the restore's first stop, and everything after it", async () => {
+test("recover stops nothing before the restore's first stop, or after its point of no return", async () => {
   using run = await recordCrashPoints("kubernetes/restore");
   const countOutages = async (after: string): Promise<number> => {
     const point = run.points.findLast((each) => each.after === after);
@@ -15,7 +15,7 @@ test("recover stops nothing before the restore's first stop, and everything afte
     return outages.size;
   };
   expect(await countOutages("deadman.armed")).toBe(0);
-  expect(await countOutages("wait.apiReady")).toBe(6);
+  expect(await countOutages("wait.apiReady")).toBe(0);
 });
 
 test("members with a lowered quota are restarted by the first recover, and not by the second", async () => {

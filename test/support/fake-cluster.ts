@@ -259,3 +259,14 @@ export function restorableState(cluster: FakeCluster, options: { readonly ids: b
     switches: [...cluster.switches].toSorted(),
   };
 }
+
+/** Whether members that are not part of the leader's cluster have a quorum of their own. */
+export function hasSecondCluster(cluster: FakeCluster): boolean {
+  if (cluster.leader === null) return false;
+  const { clusterId, list } = leaderData(cluster);
+  return [...cluster.members.values()].some(
+    (one) =>
+      reaches(cluster, one) >= quorum(one) &&
+      (one.data?.clusterId !== clusterId || list.get(one.name)?.id !== one.data.memberId),
+  );
+}

@@ -2,7 +2,6 @@
 // from those.
 
 import { type CorruptedMember, markerKey } from "../etcd/corrupted-member.ts";
-import { quorumSize } from "../etcd/quorum.ts";
 import { runLabel, runNamespace } from "../kube/client.ts";
 import type { FailClosed } from "../kube/webhooks.ts";
 import type { Op, PartialOp } from "./index.ts";
@@ -12,13 +11,23 @@ export function deleteRunKeys(runId: string): Op {
   return { op: "etcd.deletePrefix", prefix: `/firedrill/${runId}/` };
 }
 
-/** Whether the completed part of a recovery started a majority of the members or saw a leader. */
-export function reachesQuorum(done: readonly Op[], recovers: readonly Op[]): boolean {
-  const countStarts = (ops: readonly Op[]): number =>
-    ops.filter(({ op }) => op === "member.start").length;
-  return (
-    done.some((op) => op.op === "wait.answers" && op.withLeader) ||
-    countStarts(done) >= quorumSize(countStarts(recovers))
+/** Makes a stopped member a cluster of one, and leaves it running with its usual settings. */
+export function forceNewCluster(member: string): readonly Op[] {
+  const serves: Op = { op: "wait.answers", members: [member], withLeader: true };
+  return [
+    { op: "member.start", member, extraArgs: ["--force-new-cluster"] },
+    serves,
+    // Restart without the flag, or the next start would remove the other members again.
+    { op: "member.stop", member, how: "kill" },
+    { op: "member.start", member },
+    serves,
+  ];
+}
+
+/** Reverses each `data.keep` among these operations. */
+export function releaseOldData(ops: readonly Op[], keepsRestored: boolean): readonly Op[] {
+  return ops.flatMap((op): readonly Op[] =>
+    op.op === "data.keep" ? [{ ...op, op: "data.release", keepsRestored }] : [],
   );
 }
 

@@ -44,6 +44,26 @@ export const dataOperations = [
     part: null,
     batch: () => "all",
   }),
+  /** Renames the data and keys that are aside, so that no undo finds them. The member may run. */
+  operation("data.keep", {
+    role: "change",
+    data: { member, tag },
+    permissions: null,
+    part: null,
+    batch: () => "all",
+    keepsOldData: true,
+  }),
+  /**
+   * Reverses `data.keep`. With `keepsRestored`, it first sets the data in use aside for good, which
+   * `data.bringBack` would delete.
+   */
+  operation("data.release", {
+    role: "change",
+    data: { member, tag, keepsRestored: z.boolean() },
+    permissions: null,
+    part: null,
+    batch: () => "all",
+  }),
   operation("data.flip", {
     role: "fault",
     data: { member, marker: z.string().min(16) },
@@ -79,10 +99,7 @@ export const resetOperations = [
     part: "backup",
     snapshot: "restored",
   }),
-  /**
-   * Starts a member that has no data, and waits until it votes in the cluster of `first`. Not
-   * idempotent, so never part of an undo.
-   */
+  /** Starts a member that is held down, and waits until it votes in the cluster of `first`. */
   operation("data.rejoin", {
     role: "change",
     data: { member, first: member },

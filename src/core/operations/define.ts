@@ -136,6 +136,8 @@ export interface Facts<O> {
   readonly snapshot?: "taken" | "verified" | "restored";
   /** It rewinds etcd to an older revision, which Kubernetes cannot follow. */
   readonly rewindsEtcd?: true;
+  /** It takes the old data out of every undo's reach, at a procedure's point of no return. */
+  readonly keepsOldData?: true;
   /** It puts back files that processes load as they start, so its undo also restarts those. */
   readonly needsRestart?: true;
   /** It stops a process. An undo leaves it out if the restart is no longer needed. */

@@ -106,6 +106,16 @@ export const etcdOperations = [
       },
     },
   }),
+  /**
+   * Waits until the survivor of a lost quorum serves. If it doesn't, and none of the `others` can be
+   * running, it is forced into a cluster of one.
+   */
+  operation("etcd.revive", {
+    role: "change",
+    data: { member, others: z.array(member) },
+    permissions: null,
+    part: "etcd-membership",
+  }),
   operation("wait.answers", {
     role: "wait",
     data: { members: z.array(member), withLeader: z.boolean() },

@@ -1,18 +1,25 @@
 // Operations as a plan stores them.
 
 import type { Json } from "../../util/json.ts";
+import type { NoReturn } from "../no-return.ts";
 import { type Op, opFacts } from "../operations/index.ts";
 
 export type PlannedOperation = { readonly op: string } & Readonly<Record<string, Json>>;
 
-export const OPERATION_PHASES = ["breaks", "recovers", "undo", "cleanup"] as const;
+/** `finish` replaces the undo after a point of no return, and is absent where it is empty. */
+export const OPERATION_PHASES = ["breaks", "recovers", "undo", "finish", "cleanup"] as const;
 export type OperationPhase = (typeof OPERATION_PHASES)[number];
-export type PlannedOperations = Readonly<Record<OperationPhase, readonly PlannedOperation[]>>;
+type Phases<T> = Readonly<Record<Exclude<OperationPhase, "finish">, readonly T[]>>;
+export type PlannedOperations = Phases<PlannedOperation> & {
+  readonly finish?: readonly PlannedOperation[];
+};
 
 export function planOperations(
-  step: Readonly<Record<OperationPhase, readonly Op[]>>,
+  step: Phases<Op> & { readonly noReturn?: NoReturn },
 ): PlannedOperations {
+  const finish = step.noReturn?.finish ?? [];
   return {
+    ...(finish.length > 0 && { finish: finish.map(withoutLiveFields) }),
     breaks: step.breaks.map(withoutLiveFields),
     recovers: step.recovers.map(withoutLiveFields),
     undo: step.undo.map(withoutLiveFields),

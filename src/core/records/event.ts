@@ -6,6 +6,7 @@ import type { DataLedgerCheck } from "../data/data-ledger.ts";
 import type { HoldProof } from "../drill.ts";
 import type { ErrorCode, FailureCode } from "../errors.ts";
 import type { FaultGoal } from "../fault-goal.ts";
+import type { Direction, NoReturn } from "../no-return.ts";
 import type { Op } from "../operations/index.ts";
 import type { Outcome, Verdict } from "../outcome.ts";
 import type { Plan, PlannedStep } from "../plan.ts";
@@ -255,6 +256,14 @@ type CoreEvent =
    * of its cleanup.
    */
   | { readonly type: "step.reopened"; readonly data: { readonly step: string } }
+  /**
+   * "forward" is a procedure's point of no return. "back" follows only once a living runner has
+   * stopped all that the procedure started.
+   */
+  | {
+      readonly type: "step.turned";
+      readonly data: { readonly step: string; readonly direction: Direction };
+    }
   /** A guard stopped the run after a team's change began. "begun" precedes the rollback. */
   | {
       readonly type: "change.rollback";
@@ -426,6 +435,7 @@ export interface StepIntent {
   readonly breaks: readonly Op[];
   readonly recovers: readonly Op[];
   readonly undo: readonly Op[];
+  readonly noReturn?: NoReturn;
   readonly cleanup: readonly Op[];
   readonly deadlineMs: number;
   /** The deadline on the journal's clock, for a fault that auto-repair could react to. */

@@ -1,5 +1,6 @@
 // Finds the faults in a journal that still need their undo. An intent is a step's operations and
 // undo, journaled before its fault, and it is open until that undo is verified.
+import type { Direction } from "../no-return.ts";
 import { isLastingChange } from "../operations/index.ts";
 import type { RunEvent, StepIntent } from "./event.ts";
 
@@ -24,4 +25,12 @@ export function openIntents(events: readonly RunEvent[]): readonly StepIntent[] 
       open.delete(event.data.step);
   }
   return [...open.values()].toReversed();
+}
+
+/** The direction that a journal last recorded for a step. Null before its point of no return. */
+export function findDirection(events: readonly RunEvent[], step: string): Direction | null {
+  const turns = events.flatMap(({ type, data }) =>
+    type === "step.turned" && data.step === step ? [data.direction] : [],
+  );
+  return turns.at(-1) ?? null;
 }

@@ -442,6 +442,16 @@ export interface Target extends AsyncDisposable {
   /** As they were read when the target was opened. Absent without control plane machines. */
   readonly apiPorts?: readonly ApiPort[];
   readonly armUndoTimer: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
+  /**
+   * Gives an armed timer other operations, faster than disarming and arming it. `between` runs once
+   * no machine can carry out the old ones, and before any can carry out the new ones. Returns false,
+   * with nothing changed, if this timer can't be changed in place.
+   */
+  readonly turnUndoTimer?: (
+    undoTimer: Pick<UndoTimer, "id" | "afterMs" | "ops">,
+    between: () => Promise<void>,
+    signal: AbortSignal,
+  ) => Promise<boolean>;
   /** Absent if timers only fire at their deadline. */
   readonly runnerWatch?: RunnerWatch;
   /** Cancels an armed timer; returns false if it already fired. */

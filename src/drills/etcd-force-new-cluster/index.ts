@@ -2,8 +2,10 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
+import { keptTag } from "../../core/etcd/kept-data.ts";
 import { refuseStrays } from "../../core/etcd/voters.ts";
 import { memberSelector } from "../../core/fields.ts";
+import { forceNewCluster } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { findMember } from "../../core/target/view.ts";
@@ -14,9 +16,10 @@ import { serversLosingEtcd } from "../shared/component-view.ts";
 import { listVoters, pickOne } from "../shared/pick.ts";
 import {
   capturePrior,
-  manualRestartNotes,
+  NO_RETURN_NOTE,
   rebuildTimeouts,
   restorePrior,
+  withNoReturn,
 } from "../shared/prior.ts";
 import { pluckNames } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -47,7 +50,7 @@ export const etcdForceNewCluster = defineDrill({
   }),
   effect: "Every other member runs and votes under a new member id.",
   undoes:
-    "Stops every member, restores the original data (including the survivor's), and starts the members that were running. The control plane is stopped during this and then restarted, to clear its stale caches.",
+    "Before the survivor can serve alone: stops every member and the control plane, restores the original data (including the survivor's), and starts what was running. After that, it finishes the new cluster instead, and keeps the original data.",
   proveAfter: "recover",
   proves: "event",
   prepare: async (context, { survivor }) => {
@@ -70,12 +73,13 @@ export const etcdForceNewCluster = defineDrill({
     return {
       survivor: kept,
       others,
+      oldIds: others.map((name) => findMember(view, name)?.id ?? ""),
       prior: capturePrior(view, voters),
       servers: serversLosingEtcd(view, voters),
       tag: context.tag,
     };
   },
-  plan: ({ survivor, others, prior, servers, tag }) => {
+  plan: ({ survivor, others, oldIds, prior, servers, tag }) => {
     const regrow = (member: string): readonly Op[] => [
       { op: "etcd.memberRemove", member },
       { op: "etcd.memberAdd", member, learner: true },
@@ -83,7 +87,7 @@ export const etcdForceNewCluster = defineDrill({
       { op: "wait.answers", members: [member], withLeader: false },
       { op: "etcd.memberPromote", member },
     ];
-    const waitForSurvivor: Op = { op: "wait.answers", members: [survivor], withLeader: true };
+    const allServe: Op = { op: "wait.answers", members: [survivor, ...others], withLeader: true };
     return {
       breaks: [
         ...others.map((member): Op => ({ op: "member.stop", member, how: "kill" })),
@@ -97,23 +101,31 @@ export const etcdForceNewCluster = defineDrill({
         { op: "data.copyAside", member: survivor, tag },
         { op: "member.start", member: survivor },
       ],
-      recovers: [
+      ...withNoReturn(prior, tag, {
         // Kill it: acknowledged writes are in its synced log, and a graceful stop would wait 7 s
         // for watches while the cluster is down.
-        { op: "member.stop", member: survivor, how: "kill" },
-        { op: "member.start", member: survivor, extraArgs: ["--force-new-cluster"] },
-        waitForSurvivor,
-        // Restart without the flag, or the next start would remove the other members again.
-        { op: "member.stop", member: survivor, how: "kill" },
-        { op: "member.start", member: survivor },
-        waitForSurvivor,
-        ...others.flatMap((member) => regrow(member)),
-        { op: "wait.answers", members: [survivor, ...others], withLeader: true },
-      ],
+        prepares: [{ op: "member.stop", member: survivor, how: "kill" }],
+        starts: [...forceNewCluster(survivor), ...others.flatMap(regrow), allServe],
+        finish: [
+          { op: "member.start", member: survivor },
+          { op: "etcd.revive", member: survivor, others },
+          ...others.map(
+            (member, index): Op => ({
+              op: "etcd.reinstate",
+              member,
+              oldId: oldIds[index] ?? "",
+              tag,
+            }),
+          ),
+          allServe,
+        ],
+      }),
       undo: restorePrior(prior, tag),
       ...rebuildTimeouts(prior),
-      notes: manualRestartNotes(prior),
-      cleanup: prior.members.map((member): Op => ({ op: "data.discardAside", member, tag })),
+      notes: [NO_RETURN_NOTE],
+      cleanup: prior.members.map(
+        (member): Op => ({ op: "data.discardAside", member, tag: keptTag(tag) }),
+      ),
       membersDown: prior.members,
       componentsDown: servers,
     };

@@ -2,6 +2,7 @@
 // snapshot.
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import { keptTag } from "../../core/etcd/kept-data.ts";
 import { refuseStrays } from "../../core/etcd/voters.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { joinClauses, recordField } from "../../core/records/recorded.ts";
@@ -14,9 +15,10 @@ import { startControlPlane, stopControlPlane } from "../shared/control-plane.ts"
 import { listVoters } from "../shared/pick.ts";
 import {
   capturePrior,
-  manualRestartNotes,
+  NO_RETURN_NOTE,
   rebuildTimeouts,
   restorePrior,
+  withNoReturn,
 } from "../shared/prior.ts";
 import { pluckNames } from "../shared/processes.ts";
 import { describeAge, snapshotFile, snapshotSource } from "../shared/snapshot-file.ts";
@@ -70,7 +72,7 @@ export const etcdSnapshotRestore = defineDrill({
   effect:
     "The members have a leader and a new cluster ID; on k3s and RKE2, a restarted raft log also counts. A client that watched the old cluster is told to resync, unless bumpRevision is 0.",
   undoes:
-    "Stops every member, restores the original data, and starts the members that were running. The control plane is always stopped during this and then restarted, to clear its stale caches.",
+    "Before a restored member can start: stops every member and the control plane, restores the original data, and starts what was running. After that, it finishes the restore instead, and keeps the original data.",
   proveAfter: "recover",
   proves: "event",
   prepare: async (context, { from, bumpRevision, markCompacted }) => {
@@ -116,19 +118,48 @@ export const etcdSnapshotRestore = defineDrill({
       file === null ? [] : [{ op: "snapshot.remove", file }],
     );
     // A reset rewrites each server's certificates and credentials from the snapshot.
-    const pki = (op: "pki.copyAside" | "pki.bringBack" | "pki.discardAside"): readonly Op[] =>
-      (resetNodes ?? []).map((node) => ({ op, node, tag }));
-    const restoreEach = (): readonly Op[] => [
-      ...each((member) => ({
-        op: "data.restore",
-        member,
-        members,
-        snapshot: raised ?? snapshot,
-        token: tag,
-        bumpRevision: raised === null ? bumpRevision : 0,
-        markCompacted: raised === null && markCompacted && bumpRevision > 0,
-      })),
-      ...each((member) => ({ op: "member.start", member })),
+    const pki = (
+      op: "pki.copyAside" | "pki.bringBack" | "pki.discardAside",
+      under = tag,
+    ): readonly Op[] => (resetNodes ?? []).map((node) => ({ op, node, tag: under }));
+    const [first = "", ...others] = members;
+    const restores: readonly Op[] =
+      resetNodes === undefined
+        ? each((member) => ({
+            op: "data.restore",
+            member,
+            members,
+            snapshot: raised ?? snapshot,
+            token: tag,
+            bumpRevision: raised === null ? bumpRevision : 0,
+            markCompacted: raised === null && markCompacted && bumpRevision > 0,
+          }))
+        : [{ op: "data.reset", member: first, snapshot: raised ?? snapshot }];
+    const starts: readonly Op[] = [
+      ...(resetNodes === undefined
+        ? each((member) => ({ op: "member.start", member }))
+        : startAndJoin(first, others)),
+      { op: "wait.answers", members, withLeader: true },
+      // Wait for all servers, not just those that were ready: whatever blocked them went away with
+      // the old data.
+      ...(stops ? startControlPlane(plane, [...plane.servers]) : []),
+    ];
+    const prepares: readonly Op[] = [
+      ...(unpacked === null || source.packing === null
+        ? []
+        : [
+            {
+              op: "snapshot.unpack",
+              backup: source.file,
+              packing: source.packing,
+              sizeBytes: source.sizeBytes,
+              file: unpacked,
+            } as const,
+          ]),
+      ...(raised === null
+        ? []
+        : [{ op: "snapshot.raise", snapshot, file: raised, lastSeen, bumpRevision } as const]),
+      ...restores,
     ];
     return {
       breaks: [
@@ -137,35 +168,15 @@ export const etcdSnapshotRestore = defineDrill({
         ...each((member) => ({ op: "member.stop", member, how: "kill" })),
         ...each((member) => ({ op: "data.setAside", member, tag })),
       ],
-      recovers: [
-        ...(unpacked === null || source.packing === null
-          ? []
-          : [
-              {
-                op: "snapshot.unpack",
-                backup: source.file,
-                packing: source.packing,
-                sizeBytes: source.sizeBytes,
-                file: unpacked,
-              } as const,
-            ]),
-        ...(raised === null
-          ? []
-          : [{ op: "snapshot.raise", snapshot, file: raised, lastSeen, bumpRevision } as const]),
-        ...(resetNodes === undefined ? restoreEach() : resetAndJoin(members, raised ?? snapshot)),
-        { op: "wait.answers", members, withLeader: true },
-        // Wait for all servers, not just those that were ready: whatever blocked them went away
-        // with the old data.
-        ...(stops ? startControlPlane(plane, [...plane.servers]) : []),
-      ],
+      ...withNoReturn(prior, tag, { prepares, starts, finish: [...starts, ...remove] }),
       // Read, unpacked and raised once; restored and opened on each member.
       dataBytes: (3 + 2 * members.length) * databaseBytes,
       undo: [...restorePrior(prior, tag, pki("pki.bringBack")), ...remove],
       ...rebuildTimeouts(prior),
-      notes: [...losses, ...manualRestartNotes(prior)],
+      notes: [...losses, NO_RETURN_NOTE],
       cleanup: [
-        ...each((member) => ({ op: "data.discardAside", member, tag })),
-        ...pki("pki.discardAside"),
+        ...each((member) => ({ op: "data.discardAside", member, tag: keptTag(tag) })),
+        ...pki("pki.discardAside", keptTag(tag)),
         ...remove,
       ],
       membersDown: members,
@@ -224,9 +235,8 @@ export const etcdSnapshotRestore = defineDrill({
 });
 
 /** Members join one at a time, because etcd allows only one learner. */
-function resetAndJoin([first = "", ...others]: readonly string[], snapshot: string): readonly Op[] {
+function startAndJoin(first: string, others: readonly string[]): readonly Op[] {
   return [
-    { op: "data.reset", member: first, snapshot },
     { op: "member.start", member: first },
     { op: "wait.answers", members: [first], withLeader: true },
     ...others.map((member): Op => ({ op: "data.rejoin", member, first })),

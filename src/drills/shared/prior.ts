@@ -40,8 +40,8 @@ export function capturePrior(view: ClusterView, members: readonly string[]): Pri
 }
 
 /**
- * Restores the old data and the processes that ran before. Killing is safe: newer writes are
- * discarded with their data, and data that was never set aside is in etcd's synced log. The control
+ * Restores the old data and the processes that ran before. Killing is safe: no restored
+ * member runs by then, and data that was never set aside is in etcd's synced log. The control
  * plane always restarts, because its caches would not notice the revision going backwards.
  * `withData` restores whatever belongs with the old data. On a cluster that is already repaired,
  * the stops are left out (core/target/needless-stops.ts).
@@ -78,8 +78,7 @@ function restoreTimeoutMs({ members, controlPlane }: PriorState): number {
 
 /**
  * The deadlines of such a procedure and of its undo. On real machines the procedure restarts as
- * much as its undo does. If its deadline cut it short, it would be undone after the new data had
- * been served.
+ * much as its undo does.
  */
 export function rebuildTimeouts(
   prior: PriorState,
@@ -91,10 +90,22 @@ export function rebuildTimeouts(
   };
 }
 
-/** Plan notes on the restarts that `restorePrior` leaves to the operator. */
-export function manualRestartNotes({ controlPlane }: PriorState): readonly string[] {
-  if (controlPlane.servers.length === 0) return [];
-  return [
-    "if this is undone after the new etcd has served, restart every kubelet, then kube-proxy, the network add-on, DNS and your operators",
-  ];
+/**
+ * A procedure whose new cluster can serve once `starts` begins. From there on the old data is kept
+ * out of reach, and `finish` takes the place of the undo.
+ */
+export function withNoReturn(
+  { members }: PriorState,
+  tag: string,
+  parts: Readonly<Record<"prepares" | "starts" | "finish", readonly Op[]>>,
+): Pick<StepPlan, "recovers" | "noReturn"> {
+  const keeps = members.map((member): Op => ({ op: "data.keep", member, tag }));
+  return {
+    recovers: [...parts.prepares, ...keeps, ...parts.starts],
+    noReturn: { at: parts.prepares.length, finish: [...keeps, ...parts.finish] },
+  };
 }
+
+/** The plan's note on what an interruption does. */
+export const NO_RETURN_NOTE =
+  "once the new etcd can start, an interruption is not undone: the procedure is finished, and the old data is kept";

@@ -82,7 +82,7 @@ export const upgradeRehearsal = defineDrill({
   effect:
     "Every selected node is ready, and its kubelet and any API server run the new version. With `afterwards: rollBack`, every node passed its gate and is back on the old version.",
   undoes:
-    "If the upgrade had begun, stops the control plane and restores binaries, manifests, certificates and settings from their copies. Then restores etcd from the snapshot on every control plane node, restarts everything and uncordons the nodes. Writes since the snapshot are lost.",
+    "If the upgrade has begun, and its last node has not passed the gate: stops the control plane and restores binaries, manifests, certificates and settings from their copies. Then restores etcd from the snapshot on every control plane node, restarts everything and uncordons the nodes. Writes since the snapshot are lost.",
   permissions: () => [
     { verbs: ["list"], on: "nodes", purpose: say`read the nodes' versions` },
     ...opPermissions({ op: "kube.cordon" }),
@@ -100,6 +100,7 @@ export const upgradeRehearsal = defineDrill({
     const { snapshot, nodes, controlPlanes, tag } = state;
     const [first = ""] = controlPlanes;
     const rollBack = rollBackOps(state);
+    const upgrades = nodes.flatMap((node) => upgradeNode(state, node, options));
     return {
       breaks: [
         { op: "snapshot.save", member: state.member, file: snapshot },
@@ -107,10 +108,9 @@ export const upgradeRehearsal = defineDrill({
         ...nodes.map((node) => planNode(node, options)),
         ...nodes.map((node) => ({ op: "upgrade.copyAside", node, tag }) as const),
       ],
-      recovers: [
-        ...nodes.flatMap((node) => upgradeNode(state, node, options)),
-        ...(params.afterwards === "rollBack" ? rollBack : []),
-      ],
+      ...(params.afterwards === "rollBack"
+        ? { recovers: [...upgrades, ...rollBack] }
+        : { recovers: upgrades, noReturn: { at: upgrades.length, finish: [] } }),
       undo: rollBack,
       undoWithinMs: rollBackWithinMs(state),
       cleanup: [

@@ -20,6 +20,7 @@ const DECISIVE: ReadonlySet<RunEvent["type"]> = new Set([
   "step.injected",
   "step.settled",
   "step.reopened",
+  "step.turned",
   "step.undone",
 ]);
 /** At most this much measurement is lost if the runner dies. */

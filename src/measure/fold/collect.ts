@@ -350,6 +350,7 @@ function noteStep(step: DraftStep, event: StepEvent): void {
       break;
     case "step.settled":
       step.settledAtMs = event.atMs;
+      step.reopenedAtMs = null;
       break;
     case "fault.ended":
       step.endedEarly = event.data;
@@ -359,6 +360,8 @@ function noteStep(step: DraftStep, event: StepEvent): void {
       break;
     case "step.reopened":
       step.reopenedAtMs = event.atMs;
+      break;
+    case "step.turned":
       break;
     case "step.finished":
       step.finished = { ...event.data, atMs: event.atMs };

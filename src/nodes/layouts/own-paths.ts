@@ -14,10 +14,6 @@ export const UNDO_TIMERS_DIR: string = `${OWN}/dead-men`;
  * this name too.
  */
 export const NODE_COMMANDS: string = `${OWN}/commands`;
-/**
- * Marker file: etcd was started with --force-new-cluster and doesn't have all its voters back yet.
- */
-export const FORCED_MARK = "forced";
 
 /** Comment of packet filter rules that belong to a tag. */
 export function ruleComment(tag: string): string {

@@ -9,6 +9,7 @@ import { moveLeader, waitAnswers } from "./leader.ts";
 import { addMember, promoteMember, removeMember } from "./membership.ts";
 import { bringNamespaceBack, keepNamespace, restoreNamespace } from "./namespace.ts";
 import { reinstate } from "./reinstate.ts";
+import { revive } from "./revive.ts";
 import { compact, defrag, deletePrefix, disarm, fill } from "./space.ts";
 
 export type { EtcdOpContext } from "./context.ts";
@@ -71,6 +72,11 @@ const CALLS: ApiCalls<EtcdOp["op"], EtcdOpContext> = {
     perform: reinstate,
     describe: (op) =>
       `make ${op.member} a running voter again: old data (${op.tag}) while member id ${op.oldId} is listed, else join as learner and promote`,
+  },
+  "etcd.revive": {
+    perform: revive,
+    describe: (op) =>
+      `wait until ${op.member} serves; if it doesn't and ${op.others.join(", ")} are down, restart it with --force-new-cluster`,
   },
   "wait.answers": {
     perform: (op, context, signal) => waitAnswers(op.members, op.withLeader, context, signal),

@@ -2,6 +2,8 @@
 // timers, set-aside data and keys, each with the operations that remove it. `status` shows residue
 // and `recover` removes it. Pure functions, shared by all target types.
 
+import { createError, type FiredrillError } from "../../core/errors.ts";
+import { isKeptTag, isRestoredTag } from "../../core/etcd/kept-data.ts";
 import { repairCorrupted } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -14,6 +16,8 @@ export interface AsideFound {
   readonly member: string;
   readonly tag: string;
   readonly path: string;
+  /** The command that puts it in place of the data in use, which it keeps. */
+  readonly swap: string;
 }
 
 /** Whether a tag belongs to something that a run in progress still needs. */
@@ -65,9 +69,38 @@ export function asidesResidue(
   ignoreTags: readonly string[],
 ): readonly Residue[] {
   const ignored = ignoreFilter(ignoreTags);
-  return asides
-    .filter(({ tag }) => !ignored(tag))
-    .map((aside) => asideResidue(aside, isRunning(aside.member)));
+  const found = asides.filter(({ tag }) => !ignored(tag));
+  const isForPeople = ({ tag }: AsideFound): boolean => isKeptTag(tag) || isRestoredTag(tag);
+  return [
+    ...found
+      .filter((aside) => !isForPeople(aside))
+      .map((aside) => asideResidue(aside, isRunning(aside.member))),
+    ...[...Map.groupBy(found.filter(isForPeople), ({ tag }) => tag)].map(([tag, copies]) =>
+      keptResidue(tag, copies),
+    ),
+  ];
+}
+
+/** Only a person can choose between the two sets of data that a restore has left. */
+function keptResidue(tag: string, copies: readonly AsideFound[]): Residue {
+  const listByMember = (field: "path" | "swap"): string =>
+    [...Map.groupBy(copies, (copy) => copy[field])]
+      .map(([value, same]) => `${same.map(({ member }) => member).join(", ")}: ${value}`)
+      .join("; ");
+  const [where, swaps] = [listByMember("path"), listByMember("swap")];
+  const what = isKeptTag(tag)
+    ? say`etcd's data from before the restore is kept (${where}). Delete it when you no longer need it. The way back to it loses all newer writes: stop every API server and every member, swap the data (${swaps}), and start them again`
+    : say`the data of the restored etcd, which failed, is kept (${where}). Delete it when you no longer need it`;
+  return { kind: "data-kept", tag, ...recordField("what", what), fix: [], harmless: true };
+}
+
+/** The error for a plain start of a member whose data is aside. It would found an empty cluster. */
+export function refuseEmptyStart(member: string): FiredrillError {
+  return createError(
+    "DATA_DIR_UNUSABLE",
+    say`member "${member}" stays down, because a drill has set its data aside`,
+    say`finish that drill's repair: firedrill recover`,
+  );
 }
 
 function asideResidue({ member, tag, path }: AsideFound, running: boolean): Residue {

@@ -267,6 +267,7 @@ const EVENT_LINES: { readonly [T in RemainingEvent]: Describe<T> | null } = {
   "step.recovered": null,
   "step.settled": null,
   "step.reopened": null,
+  "step.turned": null,
   "step.cleaned": null,
   "step.finished": null,
   "run.finished": null,

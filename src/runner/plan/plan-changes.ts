@@ -63,7 +63,7 @@ function compareSteps(saved: PlannedStep, now: PlannedStep): readonly Message[] 
   const comparePhase = (phase: OperationPhase): readonly Message[] => {
     const [before, after = []] = [saved.operations?.[phase], now.operations?.[phase]];
     if (isSameData(before, after)) return [];
-    const inWords = phase === "cleanup" ? [] : compare(phase);
+    const inWords = phase === "cleanup" || phase === "finish" ? [] : compare(phase);
     if (inWords.length > 0 || before === undefined) return inWords;
     return compareLists(
       say`${phase} of step "${now.name}"`,

@@ -24,7 +24,7 @@ import type { RunOptions } from "../run-options.ts";
 import { requireRunbookRunner } from "../steps/require-runbook-runner.ts";
 import { siteContext } from "../steps/site-context.ts";
 import { mayUndoEarly, type StepOps } from "../undo/early-undo.ts";
-import { UNDO_BUDGET_MS } from "../undo/undo.ts";
+import { undoBudgetMs } from "../undo/timer.ts";
 import { requireHealable } from "../watch/faults.ts";
 import { adaptPlan, bindStep, requireDrill } from "./bind-step.ts";
 import { requireTimeForChange } from "./change-time.ts";
@@ -328,7 +328,7 @@ async function planStep(
   return {
     step: resolved,
     ops: [...planned.breaks, ...planned.recovers, ...planned.undo, ...planned.cleanup],
-    undoMs: planned.undoWithinMs ?? UNDO_BUDGET_MS,
+    undoMs: undoBudgetMs(planned),
     stepOps: planned,
   };
 }

@@ -7,13 +7,14 @@ import {
   FiredrillError,
   recodeError,
 } from "../../core/errors.ts";
+import { listKeeps } from "../../core/no-return.ts";
 import { findTeamChange } from "../../core/operations/commands.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import { recordField, recordReason } from "../../core/records/recorded.ts";
 import { RECONNECT_MS } from "../../core/target/heartbeat.ts";
 import { onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
 import { say } from "../../text/say.ts";
-import { orUnknown } from "../../util/attempt.ts";
+import { bestEffort, orUnknown } from "../../util/attempt.ts";
 import { uptimeMs } from "../../util/clock.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { performOps } from "../acts.ts";
@@ -21,6 +22,7 @@ import { isFinding } from "../end-early.ts";
 import { bindDose } from "../plan/rise.ts";
 import { isSafeAnyTime } from "../undo/early-undo.ts";
 import { startHeartbeat } from "../undo/heartbeat.ts";
+import { hasRestoreFailed, turnBack, turnStep } from "../undo/no-return.ts";
 import { undoTimerId } from "../undo/timer.ts";
 import type { StepContext } from "./context.ts";
 import { noteFailed } from "./events.ts";
@@ -102,25 +104,50 @@ async function performBreaks(
 /** Returns the evidence of the recovery's operations. */
 export async function rehearseRecovery(
   context: StepContext,
-  prepared: PreparedStep,
+  fault: InjectedStep,
   budget: AbortSignal,
 ): Promise<readonly Json[]> {
-  const { id, planned, actor, fingerprint } = prepared;
+  const { id, intent, actor, fingerprint } = fault;
   const startedAtMs = context.journal.nowMs();
   try {
-    const evidence = await performOps(actor, id, "recover", planned.recovers, budget);
+    const evidence = await performRecovers(context, fault, budget);
     context.journal.append({ type: "step.recovered", data: { step: id, startedAtMs } });
     return evidence;
   } catch (error) {
     if (isFinding(error))
       noteFinding(
         context,
-        prepared,
+        fault,
         error,
         await orUnknown(retryRead(() => fingerprint(budget), budget)),
       );
+    // If the turn fails, the restore is still past its point of no return, and is finished.
+    if (await hasRestoreFailed(actor, intent, error, budget))
+      await bestEffort(turnBack(actor, context.runId, intent, { keepsRestored: true }));
     throw error;
   }
+}
+
+async function performRecovers(
+  { runId, journal }: StepContext,
+  { id: step, intent, actor, faultAtMs }: InjectedStep,
+  budget: AbortSignal,
+): Promise<readonly Json[]> {
+  const { recovers, noReturn, deadlineMs } = intent;
+  const evidence: Json[] = [];
+  const performUpTo = async (end: number): Promise<void> => {
+    const ops = recovers.slice(evidence.length, end);
+    evidence.push(...(await performOps(actor, step, "recover", ops, budget, evidence.length)));
+  };
+  if (noReturn !== undefined) {
+    await performUpTo(noReturn.at);
+    const afterMs = Math.ceil(Math.max(0, faultAtMs + deadlineMs - journal.nowMs()));
+    const timer = { id: undoTimerId(runId, step), ops: noReturn.finish, afterMs };
+    const keep = () => performUpTo(noReturn.at + listKeeps(noReturn).length);
+    await turnStep(actor, { step, direction: "forward", timer }, keep, budget);
+  }
+  await performUpTo(recovers.length);
+  return evidence;
 }
 
 async function tieTimerToRunner(

@@ -161,6 +161,7 @@ function buildIntent(
     breaks: planned.breaks,
     recovers: planned.recovers,
     undo: planned.undo,
+    ...(planned.noReturn && { noReturn: planned.noReturn }),
     cleanup: planned.cleanup,
     deadlineMs,
     ...(guardedMs !== undefined && { dueAtMs: Math.round(context.journal.nowMs() + guardedMs) }),

@@ -2,11 +2,12 @@
 import { createError, type FiredrillError } from "../../core/errors.ts";
 import { rewindsEtcd } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
-import { siteTarget } from "../../core/sites/sites.ts";
+import { atSite, siteTarget } from "../../core/sites/sites.ts";
 import type { StepOfKind } from "../../core/step-kinds.ts";
 import { type Message, say } from "../../text/say.ts";
 import { holdUntilRecovered } from "../hold-until-recovered.ts";
 import { recheckCuts } from "../recheck-cuts.ts";
+import { turnBack } from "../undo/no-return.ts";
 import { type Undone, undoStep } from "../undo/undo.ts";
 import type { StepContext } from "./context.ts";
 import { noteFailed } from "./events.ts";
@@ -73,6 +74,8 @@ export async function undoByName(
   await recheckCuts(context, [intent], signal);
   context.nodeLeases?.beforeUndo(intent);
   context.clientPaths?.endTrial();
+  if (intent === completed)
+    await turnBack(atSite(context, intent.site), runId, intent, { keepsRestored: false });
   const undone = await undoStep(context, runId, intent);
   open.splice(open.indexOf(intent), 1);
   concluded();

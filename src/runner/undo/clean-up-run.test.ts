@@ -1,14 +1,14 @@
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { intent, runStarted } from "../../../test/support/synthetic-run.ts";
-import { listData, noAnswer, noteOf, timerOf, undoBed } from "../../../test/support/undo-bed.ts";
+import { listData, noAnswer, timerOf, undoBed } from "../../../test/support/undo-bed.ts";
 import { inVirtualTime } from "../../../test/support/virtual-clock.ts";
 import { deleteRunCanaries, deleteRunKeys } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import type { Target, UndoTimerState } from "../../core/target/target.ts";
 import { messageText } from "../../text/say.ts";
-import { cleanUpRun, disarmCompletedEarly } from "./clean-up-run.ts";
+import { cleanUpRun } from "./clean-up-run.ts";
 import type { Recovery } from "./recovery.ts";
 
 const REMOVE: Op = { op: "snapshot.remove", file: "/a.db" };
@@ -20,10 +20,10 @@ const completed = (step = "s1", over: Partial<StepIntent> = {}) => [
   about("step.settled", step),
 ];
 
-async function cleanUp(events: object[], over: Partial<Target> = {}, run = {}, work = cleanUpRun) {
+async function cleanUp(events: object[], over: Partial<Target> = {}, run = {}) {
   const bed = undoBed(over);
   const recovery = { run: { run: "r", ...run }, events, options: bed, restored: [], left: [] };
-  await inVirtualTime(() => work(recovery as unknown as Recovery, bed));
+  await inVirtualTime(() => cleanUpRun(recovery as unknown as Recovery, bed));
   const [acts, notes, cleaned, disarmed] = (
     ["act", "note", "step.cleaned", "deadman.disarmed"] as const
   ).map((type) => listData(bed.events, type));
@@ -35,47 +35,16 @@ const listing = (timers: UndoTimerState[] | null): Partial<Target> => ({
   disarmUndoTimer: async () => true,
 });
 
-describe("the timer of a completed step", () => {
-  const OTHER = timerOf("r/s2", "fired");
-  const FIRED = noteOf("deviation", "the timer fired");
-  const UNREAD = noteOf("deviation", "could not check");
-
-  test.each<[string, UndoTimerState[] | null, object[], object[], boolean]>([
-    ["is armed", [OTHER, timerOf("r/s1", "armed")], [ARMED], [], true],
-    ["has fired", [OTHER, timerOf("r/s1", "fired")], [], [FIRED], true],
-    ["is gone", [OTHER], [ARMED], [], false],
-    [
-      "is unread, and was left armed",
-      null,
-      [ARMED, about("deadman.disarmed", "s2")],
-      [UNREAD],
-      true,
-    ],
-    ["is unread, and was disarmed", null, [ARMED, DISARMED], [], false],
-    ["is unread, and was never armed", null, [about("deadman.armed", "s2")], [], false],
-  ])("%s", async (_name, timers, later, notes, isDisarmed) => {
-    expect(await cleanUp([...completed(), ...later], listing(timers))).toMatchObject({
-      notes,
-      disarmed: isDisarmed ? [{ id: "r/s1", hadFired: false }] : [],
-    });
-  });
-
-  test("can't have taken back a step that has no undo", async () => {
-    const { notes } = await cleanUp(
-      completed("s1", { undo: [] }),
-      listing([timerOf("r/s1", "fired")]),
-    );
-    expect(notes).toEqual([]);
-  });
-
-  test.each([
-    ["an open fault's undo would delay it", [ARMED, OPEN], 1],
-    ["no fault is open", [ARMED], 0],
-    ["it is disarmed already", [ARMED, DISARMED, OPEN], 0],
-  ])("is disarmed first only if it has to be: %s", async (_name, later, count) => {
-    const events = [...completed("s0"), ...completed(), ...later];
-    const timers = listing([timerOf("r/s1", "armed"), timerOf("r/s9", "armed")]);
-    expect((await cleanUp(events, timers, {}, disarmCompletedEarly)).disarmed).toHaveLength(count);
+test.each<[string, UndoTimerState[] | null, object[], boolean]>([
+  ["is armed", [timerOf("r/s2", "fired"), timerOf("r/s1", "armed")], [ARMED], true],
+  ["has fired", [timerOf("r/s1", "fired")], [], true],
+  ["is gone", [timerOf("r/s2", "fired")], [ARMED], false],
+  ["is unread, and was left armed", null, [ARMED, about("deadman.disarmed", "s2")], true],
+  ["is unread, and was disarmed", null, [ARMED, DISARMED], false],
+  ["is unread, and was never armed", null, [about("deadman.armed", "s2")], false],
+])("the timer of a completed step %s", async (_name, timers, later, isDisarmed) => {
+  expect(await cleanUp([...completed(), ...later], listing(timers))).toMatchObject({
+    disarmed: isDisarmed ? [{ id: "r/s1", hadFired: false }] : [],
   });
 });
 

@@ -4,7 +4,6 @@ import { deleteRunCanaries } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
-import { recordField } from "../../core/records/recorded.ts";
 import { atSite, listClusters } from "../../core/sites/sites.ts";
 import { reasonText } from "../../text/advised.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -13,28 +12,13 @@ import { orUnknown } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
 import { type ActContext, appendIfPossible, performOpsWithRetries } from "../acts.ts";
 import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
+import { sparingOldData } from "./no-return.ts";
 import { findRunStarted, type Recovery } from "./recovery.ts";
-import type { RecoverOptions } from "./sweep.ts";
-import { ARM_MS, disarm, undoTimerId } from "./timer.ts";
+import { disarm, undoTimerId } from "./timer.ts";
 import { uncleanedIntents } from "./undo.ts";
 
 /** A node that was off takes up to three minutes until it is ready. */
 const CLEANUP_BUDGET_MS = 300_000;
-
-/**
- * Disarms the timer of a completed procedure before the open faults are undone. That takes time,
- * in which the timer would roll the procedure back.
- */
-export async function disarmCompletedEarly(
-  { run, events, options }: Recovery,
-  context: ActContext,
-): Promise<void> {
-  const isArmed = uncleanedIntents(events).some(({ step }) => isLeftArmed(events, step));
-  if (!isArmed || openIntents(events).length === 0) return;
-  using budget = deadline(say`cleaning up`, ARM_MS);
-  await reportRevertedSteps(context, run.run, events, options, budget.signal);
-  await disarmEnded(context, run.run, events, budget.signal);
-}
 
 /** Removes the timers and leftovers of ended steps, and what measuring wrote. */
 export async function cleanUpRun(
@@ -43,7 +27,6 @@ export async function cleanUpRun(
 ): Promise<void> {
   const { journal, target } = context;
   using budget = deadline(say`cleaning up`, CLEANUP_BUDGET_MS);
-  await reportRevertedSteps(context, run.run, events, options, budget.signal);
   await disarmEnded(context, run.run, events, budget.signal);
   for (const intent of uncleanedIntents(events)) {
     options.onProgress(say`cleaning up after "${intent.name}"`);
@@ -51,7 +34,7 @@ export async function cleanUpRun(
       atSite(context, intent.site),
       intent.step,
       "cleanup",
-      intent.cleanup,
+      sparingOldData(intent.cleanup),
       budget.signal,
     );
     if (failures.length === 0)
@@ -83,41 +66,7 @@ function sharedPodLeftovers(owner: string | undefined): readonly Op[] {
     : [deleteRunCanaries(owner, PROBES_NAMESPACE), deleteRunCanaries(owner, null)];
 }
 
-/**
- * The journal and a timer can't change at once, so a timer can outlive a completed procedure and
- * undo it.
- */
-async function reportRevertedSteps(
-  { target, journal }: ActContext,
-  run: string,
-  events: readonly RunEvent[],
-  { onProgress }: RecoverOptions,
-  signal: AbortSignal,
-): Promise<void> {
-  const completed = uncleanedIntents(events).filter(({ undo }) => undo.length > 0);
-  if (completed.length === 0) return;
-  const timers = await orUnknown(target.undoTimers(signal));
-  for (const { step, name } of completed) {
-    const mayHaveFired =
-      timers?.some(({ id, state }) => id === undoTimerId(run, step) && state !== "armed") ??
-      isLeftArmed(events, step);
-    if (!mayHaveFired) continue;
-    const text =
-      timers === null
-        ? say`could not check whether the auto-undo timer for "${name}" has already fired`
-        : say`step "${name}" had completed, but the runner died before cancelling the step's auto-undo timer, and the timer fired. If the timer rolled etcd back to older data, newer writes are lost: restart every kubelet and your operators`;
-    appendIfPossible(journal, {
-      type: "note",
-      data: { kind: "deviation", ...recordField("text", text) },
-    });
-    onProgress(text);
-  }
-}
-
-/**
- * A runner that died right after a step had ended left its timer, which would undo a completed
- * procedure.
- */
+/** A runner that died right after a step had ended left its timer. */
 async function disarmEnded(
   context: ActContext,
   run: string,

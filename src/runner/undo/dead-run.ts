@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { opsSchema } from "../../core/operations/index.ts";
 import { describeChanges } from "../../core/records/changes.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
-import { openIntents } from "../../core/records/open-intents.ts";
+import { findDirection, openIntents } from "../../core/records/open-intents.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { featureAftermathChecks } from "../../features/joined/aftermath-checks.ts";
@@ -138,11 +138,17 @@ function assessOpenFaults(
       detail: `${wasLeft}, and the cluster was not checked`,
     };
   for (const intent of open) {
-    const [problem] = undoProblems(intent.undo, target.view, target.residue);
+    const finish = findDirection(events, intent.step) === "forward" && intent.noReturn?.finish;
+    const [problem] = undoProblems(finish || intent.undo, target.view, target.residue);
     if (problem !== undefined)
       return {
         state: "broken",
         detail: `${describeIntent(intent)}: ${messageText(problemMessage(problem))}`,
+      };
+    if (finish)
+      return {
+        state: "unknown",
+        detail: `${describeIntent(intent)} is past its point of no return, and has to be finished`,
       };
   }
   const aboutTimers =

@@ -8,7 +8,7 @@ import { opFacts, opsSchema } from "../../core/operations/index.ts";
 import { exitCode } from "../../core/outcome.ts";
 import { describeChanges } from "../../core/records/changes.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
-import { openIntents } from "../../core/records/open-intents.ts";
+import { findDirection, openIntents } from "../../core/records/open-intents.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { FixedFacts } from "../../core/target/restarts.ts";
 import { harmfulResidue, type Target } from "../../core/target/target.ts";
@@ -29,7 +29,7 @@ import { collectLateSamples } from "../measuring/late-samples.ts";
 import { confineTarget } from "../plan/confine-target.ts";
 import { announceVerdict, sealJournal } from "../run/seal.ts";
 import { type ActiveRun, closeActive, lockCluster, lockTarget, thisProcess } from "../state.ts";
-import { cleanUpRun, disarmCompletedEarly } from "./clean-up-run.ts";
+import { cleanUpRun } from "./clean-up-run.ts";
 import { HURRIED_WAIT_MS } from "./effect-gone.ts";
 import { exactIntent, undoByHand } from "./exact-undo.ts";
 import { describeLeftRows } from "./left-rows.ts";
@@ -51,7 +51,10 @@ export function describePending(run: ActiveRun): readonly Message[] {
     return [say`search the target for leftovers (there is no journal to follow)`];
   return [
     ...openIntents(events).map(
-      (intent): Message => say`undo "${intent.name}" (${drillText(intent)})`,
+      (intent): Message =>
+        findDirection(events, intent.step) === "forward"
+          ? say`finish "${intent.name}" (${drillText(intent)})`
+          : say`undo "${intent.name}" (${drillText(intent)})`,
     ),
     ...uncleanedIntents(events).map(({ name }): Message => say`clean up after "${name}"`),
     ...featureRecoveryHooks.flatMap((each) => each.describePending?.(events) ?? []),
@@ -142,7 +145,6 @@ export async function recoverRun(
   });
   for (const each of featureRecoveryHooks) await each.beforeUndo?.(recovery);
   await unblockUndos({ journal, target }, openIntents(read.events));
-  await disarmCompletedEarly(recovery, { journal, target });
   await undoOpenFaults(recovery, undo, () =>
     repeatPostponedProofs({ journal, target, effects }, run.run),
   );
@@ -223,15 +225,19 @@ async function undoOpenFaults(
       );
       continue;
     }
-    options.onProgress(say`undoing "${intent.name}" (${drillText(intent)})`);
+    if (findDirection(events, intent.step) !== "forward")
+      options.onProgress(say`undoing "${intent.name}" (${drillText(intent)})`);
     const undone = await undo(intent);
     if (undone.warning !== undefined) options.onProgress(undone.warning);
     results.set(intent.name, undone);
   }
   for (const remaining of await repeatProofs()) results.set(remaining.name, remaining);
   for (const [name, undone] of results) {
-    if (undone.verified) restored.push(say`"${name}" undone`);
-    else left.push(say`"${name}" could not be undone: ${undone.message ?? undone.because}`);
+    const why = undone.message ?? undone.because;
+    if (undone.verified)
+      restored.push(undone.wentForward ? say`"${name}" finished` : say`"${name}" undone`);
+    else if (undone.wentForward) left.push(say`"${name}" could not be finished: ${why}`);
+    else left.push(say`"${name}" could not be undone: ${why}`);
   }
 }
 

@@ -1,6 +1,7 @@
 // The runner's side of a step's auto-undo timer: reading, postponing and disarming it.
 
 import { errorText } from "../../core/errors.ts";
+import type { Direction } from "../../core/no-return.ts";
 import { type Op, opFacts } from "../../core/operations/index.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import type { StepIntent } from "../../core/records/event.ts";
@@ -13,6 +14,8 @@ import { deadline, sleep } from "../../util/clock.ts";
 import { type ActContext, appendIfPossible } from "../acts.ts";
 import { announceWait } from "../announce-wait.ts";
 
+/** Default time for an undo. */
+const UNDO_BUDGET_MS = 180_000;
 /**
  * Re-arming the timer is only a precaution, so on a barely responsive machine it must not use up
  * the undo's time.
@@ -22,6 +25,11 @@ export const ARM_MS = 60_000;
 const DISARM_MS = 15_000;
 
 const TIMER_STATE = { fired: say`fired`, firing: say`firing{@timer}`, failed: say`failed{@timer}` };
+
+/** An undo never inherits the deadline or signal that may be the reason for undoing. */
+export function undoBudgetMs({ undoWithinMs }: Pick<StepIntent, "undoWithinMs">): number {
+  return undoWithinMs ?? UNDO_BUDGET_MS;
+}
 
 export function undoTimerId(run: string, step: string): string {
   return `${run}/${step}`;
@@ -99,6 +107,7 @@ export async function noteIfFired(
   name: string,
   id: string,
   withinMs: number,
+  direction: Direction = "back",
 ): Promise<UndoTimerState["state"] | null> {
   using budget = deadline(say`the auto-undo timer of "${name}"`, withinMs);
   using _waiting = announceWait(context, () => say`the auto-undo timer of "${name}"`);
@@ -120,7 +129,7 @@ export async function noteIfFired(
     await bestEffort(sleep(250, signal));
   }
   if (fired === undefined || fired.state === "armed") return null;
-  const at = fired.state === "fired" ? firingTime(fired.detail) : null;
+  const at = fired.state === "fired" && direction === "back" ? firingTime(fired.detail) : null;
   appendIfPossible(context.journal, {
     type: "note",
     data: {

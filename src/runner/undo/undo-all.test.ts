@@ -1,19 +1,14 @@
-// The order of undos, the proofs that their effects are gone, and what an undo warns of.
-import { join } from "node:path";
+// The order of undos, and the proofs that their effects are gone.
 import { expect, test } from "vitest";
-import { fakeKube } from "../../../test/support/fake-kube.ts";
-import { scratchFolder } from "../../../test/support/scratch-folder.ts";
 import { intent } from "../../../test/support/synthetic-run.ts";
 import { listData, noAnswer, noteOf, undoBed } from "../../../test/support/undo-bed.ts";
 import { inVirtualTime } from "../../../test/support/virtual-clock.ts";
 import type { ReadContext } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
-import type { EventBody, StepIntent } from "../../core/records/event.ts";
+import type { StepIntent } from "../../core/records/event.ts";
 import type { Target } from "../../core/target/target.ts";
-import { createJournal } from "../../journal/journal.ts";
 import { say } from "../../text/say.ts";
 import type { StepContext } from "../steps/context.ts";
-import { undoStep } from "./undo.ts";
 import { undoAll } from "./undo-all.ts";
 
 /** A fault whose undo starts this member. The effect of "m3" never ends. */
@@ -129,34 +124,6 @@ test("that error is announced as soon as a wait runs out", async () => {
   expect(events[1]).toMatchObject({ type: "note", data: noteOf("evidence", "bad certificate") });
   expect(progress[0]).toBe("bad certificate");
 });
-
-const act = (op: Op, over: object = {}) => ({
-  step: "m1",
-  phase: "recover",
-  ok: true,
-  op,
-  ...over,
-});
-const ELECTED: Op = { op: "wait.answers", members: ["m1"], withLeader: true };
-
-test.each([
-  ["never began", [act(ELECTED, { step: "m2" }), act(ELECTED, { phase: "break" })], []],
-  ["saw no quorum", [act(ELECTED, { ok: false })], [noteOf("deviation", "probably never read")]],
-  ["had a quorum", [act(ELECTED)], [noteOf("deviation", "may miss changes")]],
-])(
-  "going back to older data warns of stale clients by how far the restore got: it %s",
-  async (_name, acts, notes) => {
-    const stored = createJournal(join(scratchFolder(), "events.jsonl"), 0, () => undefined);
-    for (const data of acts) stored.append({ type: "act", data } as EventBody);
-    stored.close();
-    const bed = undoBed({ kube: fakeKube() });
-    const step = fault("m1", { undo: [{ op: "data.bringBack", member: "m1", tag: "fd-t" }] });
-    const context = { ...bed, journal: { ...bed.journal, file: stored.file } };
-    const undone = await inVirtualTime(() => undoStep(context, "r", step));
-    expect(listData(bed.events, "note")).toMatchObject(notes);
-    expect("warning" in undone).toBe(notes.length > 0);
-  },
-);
 
 test("a failed undo is summed up by its first problem, and a verified one has no summary", async () => {
   const exitError = async () => say`bad certificate`;

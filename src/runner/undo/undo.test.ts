@@ -250,24 +250,3 @@ test("a firing timer is waited for before it is re-armed, and the firing is jour
     { type: "deadman.disarmed", data: { id, hadFired: true } },
   ]);
 });
-
-test("an undo to older etcd data names what to restart on Kubernetes", async () => {
-  const journaled = async (target: ReturnType<typeof memoryTarget>): Promise<string> => {
-    const lines: EventBody[] = [];
-    const sink = {
-      append: (body: EventBody) => void lines.push(body),
-      nowMs: () => 0,
-    } as unknown as Journal;
-    const undo: Op[] = [{ op: "data.bringBack", member: "m1", tag: "fd-a-1" }];
-    await inVirtualTime(() =>
-      undoStep(
-        { target: { ...target, perform: async () => null }, journal: sink },
-        "run",
-        intent("s1", "x", { undo }),
-      ),
-    );
-    return JSON.stringify(lines);
-  };
-  expect(await journaled(memoryTarget({ kubernetes: "own" }))).toContain("Restart every kubelet");
-  expect(await journaled(memoryTarget())).not.toContain("Restart every kubelet");
-});

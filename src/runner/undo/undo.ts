@@ -2,13 +2,13 @@
 // runner died. It needs only a reachable target and the intent: the step's operations and undo, as
 // journaled before its fault.
 
-import { reachesQuorum } from "../../core/operations/builders.ts";
+import type { NoReturn } from "../../core/no-return.ts";
+import { releaseOldData } from "../../core/operations/builders.ts";
 import { type Op, opFacts, rewindsEtcd } from "../../core/operations/index.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { type FromMessage, recordField } from "../../core/records/recorded.ts";
 import { atSite } from "../../core/sites/sites.ts";
-import { readJournal } from "../../journal/journal.ts";
-import { reasonParts, reasonText } from "../../text/advised.ts";
+import { type Reason, reasonParts, reasonText } from "../../text/advised.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
@@ -17,19 +17,17 @@ import { type ActContext, appendIfPossible, performOpsWithRetries } from "../act
 import { withWaitLimit } from "../announce-wait.ts";
 import { bindEffectCheck } from "./effect-checks.ts";
 import { awaitEffectGone } from "./effect-gone.ts";
+import { finishProcedure, readDirection, sparingOldData } from "./no-return.ts";
 import { dropStopsFromTimer, listDueOps, removeReceipts } from "./restarts.ts";
-import { ARM_MS, disarm, noteIfFired, postponeTimer, undoTimerId } from "./timer.ts";
+import { ARM_MS, disarm, noteIfFired, postponeTimer, undoBudgetMs, undoTimerId } from "./timer.ts";
 import { verifyUndone } from "./verify-undone.ts";
 
-/**
- * Default time for an undo. It never inherits the deadline or signal that may be the reason for
- * undoing.
- */
-export const UNDO_BUDGET_MS = 180_000;
 const READ_LOGS_MS = 15_000;
 export interface Undone extends FromMessage {
   readonly verified: boolean;
   readonly because: string;
+  /** The procedure was past its point of no return, so it was carried on and not undone. */
+  readonly wentForward?: true;
   /** Action that the operator still has to take. */
   readonly warning?: Message;
 }
@@ -55,8 +53,8 @@ export async function unblockUndos(
 }
 
 /**
- * Undoes one step by its recorded operations, verifies the result, journals both and disarms the
- * undo timer.
+ * Ends an open step: undoes it, or finishes it if it is past its point of no return. Verifies the
+ * result, journals it and disarms the undo timer.
  */
 export async function undoStep(
   runContext: ActContext,
@@ -64,10 +62,78 @@ export async function undoStep(
   intent: StepIntent,
 ): Promise<Undone> {
   const context = atSite(runContext, intent.site);
+  const { noReturn, step, name } = intent;
+  const direction = await readDirection(context, intent);
+  if (noReturn === undefined || direction === null) return await performUndo(context, run, intent);
+  if (direction === "forward") return await finishStep(context, run, intent, noReturn);
+  // A member whose old data is still kept would start with the restored data.
+  const startedAtMs = context.journal.nowMs();
+  using budget = deadline(say`undoing "${name}"`, ARM_MS);
+  const releases = releaseOldData(noReturn.finish, true);
+  const problems = await performOpsWithRetries(context, step, "undo", releases, budget.signal);
+  if (problems.length > 0) return noteUndone(context, intent, problems, startedAtMs);
+  const undone = await performUndo(context, run, intent);
+  const warning = warnOfStaleWatchers(context, intent);
+  return warning === null ? undone : { ...undone, warning };
+}
+
+async function finishStep(
+  context: ActContext,
+  run: string,
+  intent: StepIntent,
+  noReturn: NoReturn,
+): Promise<Undone> {
+  const { journal } = context;
+  const { step, name } = intent;
+  const startedAtMs = journal.nowMs();
+  const text = say`"${name}" is past its point of no return, so it is finished instead of undone`;
+  appendIfPossible(journal, {
+    type: "note",
+    data: { kind: "deviation", ...recordField("text", text) },
+  });
+  context.onProgress?.(text);
+  const { problems, hadFired } = await finishProcedure(context, run, intent, noReturn);
+  if (problems.length > 0) {
+    const all = [...(await readExitError(context, intent)), ...problems];
+    return { ...noteUndone(context, intent, all, startedAtMs), wentForward: true };
+  }
+  appendIfPossible(journal, { type: "step.settled", data: { step } });
+  using budget = deadline(say`cleaning up`, undoBudgetMs(intent));
+  await disarm(context, run, step, hadFired, budget.signal);
+  const cleanup = sparingOldData(intent.cleanup);
+  if ((await performOpsWithRetries(context, step, "cleanup", cleanup, budget.signal)).length === 0)
+    appendIfPossible(journal, { type: "step.cleaned", data: { step } });
+  return { verified: true, wentForward: true, ...recordField("because", text) };
+}
+
+function noteUndone(
+  { journal }: ActContext,
+  { step }: StepIntent,
+  problems: readonly Reason[],
+  startedAtMs: number,
+): Undone {
+  const [first] = problems;
+  const undone: Undone =
+    first === undefined
+      ? { verified: true, ...recordField("because", say`the original state is restored`) }
+      : { verified: false, ...recordField("because", joinTexts(problems.map(reasonText), ";")) };
+  appendIfPossible(journal, {
+    type: "step.undone",
+    data: {
+      step,
+      ...undone,
+      ...(first !== undefined && { summary: reasonParts(first).what }),
+      startedAtMs,
+    },
+  });
+  return undone;
+}
+
+async function performUndo(context: ActContext, run: string, intent: StepIntent): Promise<Undone> {
   const kept = await context.whyKeep?.(intent);
   const startedAtMs = context.journal.nowMs();
   const id = undoTimerId(run, intent.step);
-  const withinMs = intent.undoWithinMs ?? UNDO_BUDGET_MS;
+  const withinMs = undoBudgetMs(intent);
   const isHeld = (await context.heartbeats?.get(intent.step)?.()) ?? true;
   if (kept != null) {
     using limit = deadline(id, ARM_MS);
@@ -115,26 +181,12 @@ export async function undoStep(
     if (isPostponed) context.effects?.postponed.push({ intent, startedAtMs });
     else problems.push(...(await repeatProof(context, run, intent, release)));
   }
-  const [first] = problems;
-  const undone: Undone =
-    problems.length === 0
-      ? { verified: true, ...recordField("because", say`the original state is restored`) }
-      : { verified: false, ...recordField("because", joinTexts(problems.map(reasonText), ";")) };
-  appendIfPossible(context.journal, {
-    type: "step.undone",
-    data: {
-      step: intent.step,
-      ...undone,
-      ...(first !== undefined && { summary: reasonParts(first).what }),
-      startedAtMs,
-    },
-  });
-  const warning = warnOfStaleWatchers(context, intent);
+  const undone = noteUndone(context, intent, problems, startedAtMs);
   if (undone.verified) {
     await release();
     await removeReceipts(context, intent);
   }
-  return warning === null ? undone : { ...undone, warning };
+  return undone;
 }
 
 /** Lets a person begin the repair minutes before the undo gives up. */
@@ -198,40 +250,12 @@ export async function repeatPostponedProofs(
 function warnOfStaleWatchers({ target, journal }: ActContext, intent: StepIntent): Message | null {
   const { name, undo } = intent;
   if (target.kube === null || !rewindsEtcd(undo)) return null;
-  const progress = recoveryProgress(journal.file, intent);
-  if (progress === "none") return null;
-  const text =
-    progress === "quorum"
-      ? say`undoing "${name}" took etcd back to older data, so clients that saw the newer data may miss changes. Restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`
-      : say`"${name}" was undone before Firedrill saw the new etcd cluster reach quorum, so clients probably never read that cluster's data. If etcd's logs show that the new cluster did elect a leader, restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`;
+  const text = say`undoing "${name}" took etcd back to older data, so clients that saw the newer data may miss changes. Restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`;
   appendIfPossible(journal, {
     type: "note",
     data: { kind: "deviation", ...recordField("text", text) },
   });
   return text;
-}
-
-/**
- * Progress of the new etcd. "begun" doesn't rule out a quorum: a start may have completed before
- * the runner could journal it.
- */
-function recoveryProgress(
-  file: string,
-  { step, recovers }: StepIntent,
-): "none" | "begun" | "quorum" {
-  let events: readonly RunEvent[];
-  try {
-    events = readJournal(file).events;
-  } catch {
-    // Without the journal, assume the case that needs the stronger warning.
-    return "quorum";
-  }
-  const acts = events.flatMap(({ type, data }) =>
-    type === "act" && data.step === step && data.phase === "recover" ? [data] : [],
-  );
-  if (acts.length === 0) return "none";
-  const done = acts.filter(({ ok }) => ok).map(({ op }) => op);
-  return reachesQuorum(done, recovers) ? "quorum" : "begun";
 }
 
 /** Steps that were settled and whose leftovers were not cleaned up yet, last first. */

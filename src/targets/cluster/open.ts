@@ -231,6 +231,7 @@ export async function openCluster(
     autoUndo: undoTimers.who,
     armUndoTimer: undoTimers.arm,
     runnerWatch: undoTimers.watch,
+    turnUndoTimer: undoTimers.turn,
     disarmUndoTimer: undoTimers.disarm,
     undoTimers: undoTimers.list,
     residue: (ignoreTags, signal, namespaces) =>

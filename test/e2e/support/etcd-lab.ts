@@ -9,6 +9,7 @@ import { readLabState } from "./read-state.ts";
 
 export interface EtcdLab extends AsyncDisposable {
   readonly cli: Cli;
+  readonly etcdctl: (...args: readonly string[]) => string;
   readonly see: () => Promise<EtcdLabState>;
 }
 
@@ -69,6 +70,7 @@ export async function startEtcdLab(): Promise<EtcdLab> {
   const dir = join(cli.home, "targets", "lab");
   return {
     cli,
+    etcdctl,
     see: async () => {
       const view = await readLabState(cli.home, AbortSignal.timeout(30_000));
       return {

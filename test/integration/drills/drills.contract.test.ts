@@ -1,12 +1,15 @@
 // The contract of every drill: reading changes nothing, the fault is provable, and the undo
 // restores from any interruption, even if run twice.
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
 import type { BoundDrill, ReadContext, StepPlan } from "../../../src/core/drill.ts";
+import { releaseOldData } from "../../../src/core/operations/builders.ts";
 import { type Op, opsSchema } from "../../../src/core/operations/index.ts";
+import { isStop } from "../../../src/core/target/needless-stops.ts";
 import { drills } from "../../../src/drills/index.ts";
 import { isObject, type Json } from "../../../src/util/json.ts";
 import { CONTRACT_CASES, type ContractCase, makeTarget } from "../../support/contract-cases.ts";
@@ -136,6 +139,12 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
       const { target } = await prepareCase(its);
       const before = seen(target, false);
       await performAll(target, [...plan.breaks, ...plan.recovers.slice(0, done)]);
+      // Past a point of no return, the runner first stops everything and releases the old data.
+      if (plan.noReturn !== undefined && done > plan.noReturn.at)
+        await performAll(target, [
+          ...plan.undo.filter(isStop),
+          ...releaseOldData(plan.noReturn.finish, false),
+        ]);
       await performAll(target, plan.undo);
       expect(seen(target, false), `after ${done} operations of the recovery`).toEqual(before);
     }

@@ -76,6 +76,9 @@ test("a restore resets one server, and the undo puts credentials back before any
   expect(listed(recovers).filter((line) => !line.startsWith("wait"))).toEqual([
     "snapshot.raise",
     "data.reset cp-1",
+    "data.keep cp-1",
+    "data.keep cp-2",
+    "data.keep cp-3",
     "member.start cp-1",
     "data.rejoin cp-2",
     "data.rejoin cp-3",

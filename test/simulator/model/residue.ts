@@ -1,9 +1,14 @@
 // What a scan of a cluster's machines finds, in the product's terms.
 
+import { isKeptTag } from "../../../src/core/etcd/kept-data.ts";
 import type { Op } from "../../../src/core/operations/index.ts";
 import type { Residue } from "../../../src/core/target/target.ts";
 import { memberResidue } from "../../../src/operations/etcd/member-residue.ts";
-import { linkResidue, undoTimersResidue } from "../../../src/operations/etcd/residue.ts";
+import {
+  asidesResidue,
+  linkResidue,
+  undoTimersResidue,
+} from "../../../src/operations/etcd/residue.ts";
 import { findKubeResidue } from "../../../src/operations/kube/residue/residue.ts";
 import { isAlive } from "../../support/fake-components.ts";
 import type { Cluster } from "./cluster.ts";
@@ -49,7 +54,9 @@ export function* scanMachines({ machines, etcd, plane, state }: Cluster): Iterab
     for (const tag of machine.keptRoutes)
       yield found("routes-kept", node, { op: "routes.bringBack", node, tag });
     for (const tag of machine.pkiAsides.keys())
-      yield found("pki-aside", node, { op: "pki.bringBack", node, tag });
+      yield isKeptTag(tag)
+        ? { ...found("pki-kept", node), harmless: true }
+        : found("pki-aside", node, { op: "pki.bringBack", node, tag });
     for (const tag of machine.upgradeAsides.keys())
       yield { ...found("upgrade-aside", `${node} ${tag}`), tag };
   }
@@ -58,9 +65,11 @@ export function* scanMachines({ machines, etcd, plane, state }: Cluster): Iterab
   for (const name of state.marks.keys()) yield found("data-damaged", name);
   for (const member of etcd.members.values()) {
     if (!isAlive(member)) yield found("member-down", member.name);
-    for (const tag of member.asides.keys())
-      yield { ...found("data-aside", `${member.name} ${tag}`), member: member.name, tag };
   }
+  const asides = [...etcd.members.values()].flatMap(({ name, asides: copies }) =>
+    [...copies.keys()].map((tag) => ({ member: name, tag, path: `data.${tag}`, swap: "mv" })),
+  );
+  yield* asidesResidue(asides, (name) => isAlive(etcd.members.get(name)), []);
   for (const component of plane.components.values())
     if (!isAlive(component)) yield found("component-down", component.name);
 }

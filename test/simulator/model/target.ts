@@ -73,6 +73,10 @@ export function readingTarget(cluster: Cluster): Target {
       // Probes find their cluster by `front`.
       kube: hasKubernetes ? { kubeconfig: "", context: null, servers, front: name } : null,
     }),
+    ...(cluster.traits.restoresByReset && {
+      restoresByReset: true,
+      restoreRaises: async () => false,
+    }),
     restarts: restartReader(cluster),
     describe: ({ op }) => op,
     residue: (_ignoreTags, signal) => scanCluster(cluster, signal),

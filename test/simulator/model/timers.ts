@@ -7,6 +7,8 @@ import type { Perform } from "./operations.ts";
 
 export const NEVER: AbortSignal = new AbortController().signal;
 
+export const NEEDS_RECOVER = "the rest needs firedrill recover";
+
 type Timers = Required<
   Pick<Target, "armUndoTimer" | "disarmUndoTimer" | "undoTimers" | "runnerWatch">
 >;
@@ -23,10 +25,15 @@ export function startTimers(
     const fire = async () => {
       entry.timer = { ...entry.timer, state: "firing" };
       const failures: string[] = [];
-      for (const op of entry.timer.ops)
+      for (const op of entry.timer.ops) {
+        if (op.op === "data.rejoin") {
+          failures.push(NEEDS_RECOVER);
+          break;
+        }
         await perform(op, NEVER).catch((error: unknown) =>
           failures.push(`${op.op}: ${String(error)}`),
         );
+      }
       const detail = [clock.wallNow().toISOString(), ...failures].join("; ");
       entry.timer = { ...entry.timer, state: failures.length === 0 ? "fired" : "failed", detail };
     };

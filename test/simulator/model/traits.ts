@@ -76,6 +76,8 @@ export const HEALTHY = {
   serversClosedToPods: [] as readonly string[],
   /** Nodes that can't start a client pod. */
   nodesWithoutImage: [] as readonly string[],
+  /** As on k3s: one server restores, the others join it, and no node's timer can join a server. */
+  restoresByReset: false,
   podsPerNode: 110,
   nodeGraceMs: 40_000,
   /** Until pods leave a lost node. The shipped limits assume less than Kubernetes' 5 min. */

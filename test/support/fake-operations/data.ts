@@ -1,4 +1,5 @@
 import { createError } from "../../../src/core/errors.ts";
+import { keptTag, restoredTag } from "../../../src/core/etcd/kept-data.ts";
 import type { dataOperations, resetOperations } from "../../../src/core/operations/data.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import { say } from "../../../src/text/say.ts";
@@ -20,6 +21,14 @@ export const dataFakes: Fakes<typeof dataOperations> = {
   "data.discardAside": (op, { cluster }) => ({
     discarded: member(cluster, op.member).asides.delete(op.tag),
   }),
+  "data.keep": ({ member: name, tag }, world) => retag(world, name, tag, keptTag(tag)),
+  "data.release": (op, world) => {
+    if (!member(world.cluster, op.member).asides.has(keptTag(op.tag))) return { nothing: true };
+    stoppedMember(world.cluster, op);
+    if (op.keepsRestored)
+      keepAside({ op: "data.setAside", member: op.member, tag: restoredTag(op.tag) }, world);
+    return retag(world, op.member, keptTag(op.tag), op.tag);
+  },
   "data.flip": (op, { cluster }) => {
     stoppedMember(cluster, op);
     const data = memberData(cluster, op.member);
@@ -58,11 +67,23 @@ export const resetFakes: Fakes<typeof resetOperations> = {
       markCompacted: false,
     }),
   "data.rejoin": (op, { cluster, perform }) => {
-    if (stoppedMember(cluster, op).data !== null) throw new Error("the data folder is not empty");
-    perform({ op: "etcd.memberAdd", member: op.member, learner: false });
-    return perform({ op: "member.start", member: op.member, joining: true });
+    if (member(cluster, op.member).running) return { already: true };
+    if (member(cluster, op.member).data !== null) throw new Error("the data folder is not empty");
+    perform({ op: "etcd.memberAdd", member: op.member, learner: true });
+    perform({ op: "member.start", member: op.member, joining: true });
+    return perform({ op: "etcd.memberPromote", member: op.member });
   },
 };
+
+function retag({ cluster, machines }: FakeWorld, name: string, from: string, to: string): Json {
+  const move = <T>(copies: Map<string, T> | undefined): boolean => {
+    const copy = copies?.get(from);
+    if (copy !== undefined) copies?.set(to, copy);
+    return copies?.delete(from) === true;
+  };
+  move(machines?.all.get(name)?.pkiAsides);
+  return { renamed: move(member(cluster, name).asides) };
+}
 
 function keepAside(op: OpOf<"data.setAside" | "data.copyAside">, { cluster }: FakeWorld): Json {
   const one = stoppedMember(cluster, op);

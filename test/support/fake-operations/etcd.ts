@@ -1,4 +1,5 @@
 import { createError } from "../../../src/core/errors.ts";
+import { forceNewCluster } from "../../../src/core/operations/builders.ts";
 import type { etcdOperations } from "../../../src/core/operations/etcd.ts";
 import type { Op, OpOf } from "../../../src/core/operations/index.ts";
 import { say } from "../../../src/text/say.ts";
@@ -74,6 +75,14 @@ export const etcdFakes: Fakes<typeof etcdOperations> = {
     return { id: data.list.get(op.member)?.id ?? null };
   },
   "etcd.memberPromote": (op, { cluster }) => promote(cluster, leaderData(cluster), op.member),
+  "etcd.revive": ({ member: name, others }, { cluster, perform }) => {
+    if (cluster.leader !== null) return { already: true };
+    if (others.some((other) => member(cluster, other).running))
+      throw createError("TIMED_OUT", say`${name} have no leader`);
+    perform({ op: "member.stop", member: name, how: "term" });
+    for (const op of forceNewCluster(name)) perform(op);
+    return { forced: name };
+  },
   "etcd.reinstate": (op, { cluster, perform }) =>
     reinstate(cluster, leaderData(cluster), op, perform),
 };

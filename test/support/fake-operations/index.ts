@@ -65,6 +65,7 @@ export function performFake(
 ): Json {
   const world: FakeWorld = {
     cluster,
+    machines: site?.machines,
     get plane() {
       if (plane === null) throw new Error(`no Kubernetes in this target: ${op.op}`);
       return plane;

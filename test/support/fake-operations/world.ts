@@ -15,6 +15,7 @@ export interface FakeWorld {
   readonly cluster: FakeCluster;
   readonly plane: FakeControlPlane;
   readonly site: FakeSite;
+  readonly machines: FakeSite["machines"] | undefined;
   /** For an operation that is made of others. */
   readonly perform: (op: Op) => Json;
 }

@@ -11,7 +11,6 @@ import { dataFamily } from "./data/index.ts";
 import { dependencyFamily } from "./dependencies/index.ts";
 import { diskFamily } from "./disks/index.ts";
 import type { ClusterEntry, Family, NodeWork, Perform } from "./family.ts";
-import { guardForcedCluster } from "./forced-cluster.ts";
 import { handOverFamily } from "./hand-over/index.ts";
 import { networkFamily } from "./network/index.ts";
 import { siteFamily } from "./network/site-cut.ts";
@@ -35,10 +34,10 @@ export interface ClusterOperations {
 }
 
 export function clusterOperations(context: ClusterContext): ClusterOperations {
-  const perform: Perform = guardForcedCluster(context, async (op, signal) => {
+  const perform: Perform = async (op, signal) => {
     signal.throwIfAborted();
     return findEntry(op).perform(op, signal);
-  });
+  };
   const families: Family[] = [];
   const register = <F extends Family>(family: F): F["operations"] => {
     families.push(family);

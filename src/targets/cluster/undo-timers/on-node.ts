@@ -42,6 +42,8 @@ const ARM_SCRIPT = `${UNIT_FUNCTIONS}${readScript(import.meta.url, "arm.sh", { U
  */
 const DISARM_SCRIPT = `${UNIT_FUNCTIONS}${readScript(import.meta.url, "disarm.sh")}`;
 
+const TURN_SCRIPT = readScript(import.meta.url, "turn.sh");
+
 /** Prints one line per fact: `u UNIT STATE`, `t FIRED-AT`, `l LOG-LINE`, `j OPS`. */
 const LIST_SCRIPT = readScript(import.meta.url, "list.sh", { UNDO_TIMERS_DIR });
 
@@ -54,17 +56,11 @@ export async function armOnNode(
 ): Promise<void> {
   const { access } = machine;
   const unit = timerUnitName(undoTimer.id);
-  const dir = `${UNDO_TIMERS_DIR}/${unit}`;
+  const dir = timerDir(undoTimer.id);
   const { systemd } = await access.tools(signal);
   await callOnNode(machine, 'umask 077; mkdir -p "$1"', [dir], ARM_MS, signal);
-  const { id, afterMs, ops } = undoTimer;
-  await access.writeFile(`${dir}/run.sh`, undoTimerScript(dir, unit, script), 0o700, signal);
-  await access.writeFile(
-    `${dir}/ops.json`,
-    `${JSON.stringify({ id, afterMs, ops, armedAt: wallNow().toISOString() })}\n`,
-    0o600,
-    signal,
-  );
+  const { afterMs } = undoTimer;
+  await writeTimer(machine, undoTimer, script, ["run.sh", "ops.json"], signal);
   if (undoTimer.neverEarly === true)
     await access.writeFile(`${dir}/never-early`, "\n", 0o600, signal);
   if (systemd) {
@@ -80,6 +76,52 @@ export async function armOnNode(
   );
 }
 
+/** Keeps an armed timer from firing, and gives it other operations. Throws if it has fired. */
+export async function holdOnNode(
+  machine: NodeMachine,
+  undoTimer: UndoTimer,
+  signal: AbortSignal,
+): Promise<void> {
+  await callOnNode(machine, TURN_SCRIPT, [timerDir(undoTimer.id), "hold"], ARM_MS, signal);
+}
+
+/** Lets a timer that was held fire again, at its original deadline. */
+export async function resumeOnNode(
+  machine: NodeMachine,
+  undoTimer: UndoTimer,
+  signal: AbortSignal,
+): Promise<void> {
+  await callOnNode(machine, TURN_SCRIPT, [timerDir(undoTimer.id), "go"], ARM_MS, signal);
+}
+
+/** Writes the files that `holdOnNode` puts in place. */
+export function prepareOnNode(
+  machine: NodeMachine,
+  undoTimer: UndoTimer,
+  script: NodeScript,
+  signal: AbortSignal,
+): Promise<void> {
+  return writeTimer(machine, undoTimer, script, ["run.next", "ops.next"], signal);
+}
+
+async function writeTimer(
+  { access }: NodeMachine,
+  { id, afterMs, ops }: UndoTimer,
+  script: NodeScript,
+  [scriptFile, recordFile]: readonly [string, string],
+  signal: AbortSignal,
+): Promise<void> {
+  const dir = timerDir(id);
+  const text = undoTimerScript(dir, timerUnitName(id), script);
+  await access.writeFile(`${dir}/${scriptFile}`, text, 0o700, signal);
+  const record = { id, afterMs, ops, armedAt: wallNow().toISOString() };
+  await access.writeFile(`${dir}/${recordFile}`, `${JSON.stringify(record)}\n`, 0o600, signal);
+}
+
+function timerDir(id: string): string {
+  return `${UNDO_TIMERS_DIR}/${timerUnitName(id)}`;
+}
+
 /** Disarms the timer on one node; null if there is none, false if it had fired. */
 export async function disarmOnNode(
   machine: NodeMachine,
@@ -87,13 +129,7 @@ export async function disarmOnNode(
   signal: AbortSignal,
 ): Promise<boolean | null> {
   const unit = timerUnitName(id);
-  const took = await callOnNode(
-    machine,
-    DISARM_SCRIPT,
-    [`${UNDO_TIMERS_DIR}/${unit}`, unit],
-    DISARM_MS,
-    signal,
-  );
+  const took = await callOnNode(machine, DISARM_SCRIPT, [timerDir(id), unit], DISARM_MS, signal);
   return took === "none" ? null : took === "yes";
 }
 

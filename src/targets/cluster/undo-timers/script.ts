@@ -1,7 +1,7 @@
 // Compiles an undo timer's operations into a standalone shell script per node.
 
 import { createError } from "../../../core/errors.ts";
-import type { Op } from "../../../core/operations/index.ts";
+import { type Op, opFacts } from "../../../core/operations/index.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeSetup } from "../inspect/scan.ts";
 import { liveFolderPrefix } from "../operations/data/scripts.ts";
@@ -25,6 +25,26 @@ export function compileOps(
   const calls = orderCalls(works, nodes);
   if (nodes.length === 0 || calls === null) return null;
   return new Map(nodes.map((node) => [node, calls.filter((call) => call.node === node)]));
+}
+
+/**
+ * The calls with which nodes finish a procedure: all up to the first operation that needs another
+ * machine. If such an operation remains, the timer ends as failed, and so stays due.
+ */
+export function compileFinish(
+  ops: readonly Op[],
+  operations: Pick<ClusterOperations, "undoTimer">,
+): (node: string) => readonly NodeCall[] {
+  const works = ops.filter((op) => opFacts(op).role !== "offline").map(operations.undoTimer);
+  const end = works.findIndex(
+    (work) => work === null || work.etcdApi !== undefined || work.ordered,
+  );
+  const own = (end === -1 ? works : works.slice(0, end)).filter((work) => work !== null);
+  const calls = [...own.flatMap((work) => work.calls), ...own.flatMap(({ waits }) => waits ?? [])];
+  return (node) => [
+    ...calls.filter((call) => call.node === node),
+    ...(end === -1 ? [] : [{ node, what: "the rest needs firedrill recover", argv: ["false"] }]),
+  ];
 }
 
 function orderCalls(
@@ -73,13 +93,6 @@ function rewindTogether(
         : calls.map((call) => ({ ...call, argv: ["dm_rewind", ...call.argv] })),
     ),
     ...rest.flatMap(({ waits }) => waits ?? []),
-    ...nodes
-      .filter((node) => !members.some(({ machine }) => machine.name === node))
-      .map((node) => ({
-        node,
-        what: "restart the control plane after a late member",
-        argv: ["dm_restart_after_late"],
-      })),
   ];
 }
 

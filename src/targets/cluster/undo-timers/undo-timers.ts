@@ -3,15 +3,16 @@
 // runner's machine, or in a pod.
 
 import { createError, FiredrillError, isTransient } from "../../../core/errors.ts";
-import type { Op } from "../../../core/operations/index.ts";
+import { type Op, rewindsEtcd } from "../../../core/operations/index.ts";
 import type { AutoUndo } from "../../../core/plan.ts";
 import type { RunnerWatch } from "../../../core/target/heartbeat.ts";
-import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
+import type { Target, UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import { enteredMachines, type NodeMachine } from "../../../nodes/access/node-access.ts";
 import { say } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import type { ClusterContext, Places } from "../context.ts";
 import { nodeSetup } from "../inspect/scan.ts";
+import type { NodeCall } from "../operations/family.ts";
 import type { ClusterOperations } from "../operations/index.ts";
 import { etcdClientShell } from "./etcd-functions.ts";
 import {
@@ -23,13 +24,22 @@ import {
 } from "./guardian.ts";
 import type { UndoPods } from "./in-pod.ts";
 import { beatOnNode, stopWatcher } from "./node-heartbeat.ts";
-import { armOnNode, disarmOnNode, listOnNode } from "./on-node.ts";
+import {
+  armOnNode,
+  disarmOnNode,
+  holdOnNode,
+  listOnNode,
+  prepareOnNode,
+  resumeOnNode,
+} from "./on-node.ts";
+import { compileFinish, type NodeScript } from "./script.ts";
 import { type Shares, shareUndo, summarizeShares } from "./shares.ts";
 
 export interface UndoTimers {
   readonly who: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
   /** The timer is armed when this returns. Replaces one with the same id. */
   readonly arm: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
+  readonly turn: NonNullable<Target["turnUndoTimer"]>;
   readonly watch: RunnerWatch;
   /** Disarms the timer, waiting if it is firing. Returns false if it had fired. */
   readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean>;
@@ -50,6 +60,11 @@ export function clusterUndoTimers(
   const byPod = machines.some(({ access }) => access.onDemand !== undefined);
   /** The nodes on which this process has armed each timer. */
   const holders = new Map<string, readonly NodeMachine[]>();
+  const scriptFor = (machine: NodeMachine, calls: readonly NodeCall[]): NodeScript => ({
+    calls,
+    shell: `${operations.shell}\n${etcdClientShell(machine.name, members, layout)}`,
+    setup: nodeSetup(machine, layout, members),
+  });
   const onNodes = async (
     undoTimer: UndoTimer,
     { scripts, anyNode }: Shares,
@@ -57,15 +72,9 @@ export function clusterUndoTimers(
   ): Promise<boolean> => {
     const nodes = [...scripts.keys()].map(machineOf);
     const results = await Promise.allSettled(
-      nodes.map((machine) => {
-        const shell = `${operations.shell}\n${etcdClientShell(machine.name, members, layout)}`;
-        const script = {
-          calls: scripts.get(machine.name) ?? [],
-          shell,
-          setup: nodeSetup(machine, layout, members),
-        };
-        return armOnNode(machine, undoTimer, script, signal);
-      }),
+      nodes.map((machine) =>
+        armOnNode(machine, undoTimer, scriptFor(machine, scripts.get(machine.name) ?? []), signal),
+      ),
     );
     const failure = results.find((result) => result.status === "rejected");
     const armed = nodes.filter((_machine, index) => results[index]?.status === "fulfilled");
@@ -140,6 +149,23 @@ export function clusterUndoTimers(
       await armGuardian(dir, guardian, { ...undoTimer, ops }, signal);
       if (shares.inPod !== undefined) await pods?.arm({ ...undoTimer, ops: shares.inPod }, signal);
     },
+    turn: async (undoTimer, between, signal) => {
+      const nodes = holders.get(undoTimer.id) ?? [];
+      if (nodes.length === 0 || rewindsEtcd(undoTimer.ops)) return false;
+      // All have ended before anything continues, including the undo.
+      const onEach = async (act: (machine: NodeMachine) => Promise<void>): Promise<void> => {
+        for (const result of await Promise.allSettled(nodes.map(act)))
+          if (result.status === "rejected") throw result.reason;
+      };
+      const callsOf = compileFinish(undoTimer.ops, operations);
+      await onEach((each) =>
+        prepareOnNode(each, undoTimer, scriptFor(each, callsOf(each.name)), signal),
+      );
+      await onEach((each) => holdOnNode(each, undoTimer, signal));
+      await between();
+      await onEach((each) => resumeOnNode(each, undoTimer, signal));
+      return true;
+    },
     watch: {
       throughApi: byPod,
       // An auto-undo pod keeps its deadline, but the guardian holds the same operations.
@@ -204,6 +230,7 @@ export function withGuardians(
 
 /**
  * Merges a timer's entries from several nodes. State precedence is firing, failed, armed, fired.
+ * While one node still holds the undo of a restore, no restored member has started.
  */
 export function mergeTimerStates(found: readonly UndoTimerState[]): readonly UndoTimerState[] {
   const byId = new Map<string, UndoTimerState>();
@@ -216,6 +243,7 @@ export function mergeTimerStates(found: readonly UndoTimerState[]): readonly Und
         (["firing", "failed", "armed"] as const).find((one) => states.has(one)) ?? "fired";
       byId.set(each.id, {
         ...other,
+        ops: rewindsEtcd(each.ops) && !rewindsEtcd(other.ops) ? each.ops : other.ops,
         state,
         detail: [other.detail, each.detail].filter((part) => part !== "").join("; "),
       });

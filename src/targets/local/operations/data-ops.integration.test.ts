@@ -17,7 +17,7 @@ import { connectEtcd } from "../../../clients/etcd/client.ts";
 import { readRevisions } from "../../../clients/etcd/database.ts";
 import { performSnapshotOp } from "../../../operations/etcd/snapshot/snapshot.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
-import { describeDataOp, findAsides, performDataOp } from "./data-ops.ts";
+import { describeDataOp, findAsides, performDataOp, requireData } from "./data-ops.ts";
 import type { DataContext, DataOp } from "./data-restore.ts";
 
 const never = new AbortController().signal;
@@ -215,7 +215,7 @@ test("findAsides lists one entry per tag and ignores other folders", async () =>
   ]) {
     mkdirSync(join(home, "m1", name));
   }
-  expect(await findAsides(context, ["m1", "m2"])).toEqual([
+  expect(await findAsides(context, ["m1", "m2"])).toMatchObject([
     { member: "m1", tag: TAG, path: aside },
     { member: "m1", tag: "fd-run2-x", path: `${data}.fd-run2-x` },
   ]);
@@ -287,4 +287,21 @@ test("a real snapshot is restored with a bumped revision, but not over existing 
   ).rejects.toMatchObject({ code: "USAGE" });
   await perform("bringBack");
   expect(content()).toBe("original");
+});
+
+test("kept data is out of an undo's reach, until it is released", async () => {
+  const [member, tag] = ["m1", TAG];
+  await perform("setAside");
+  await expect(requireData(context, member)).rejects.toMatchObject({ code: "DATA_DIR_UNUSABLE" });
+  fill("restored");
+  for (const _time of [1, 2]) await performDataOp({ op: "data.keep", member, tag }, context, never);
+  await perform("bringBack");
+  await perform("discardAside");
+  expect([content(), beside()]).toEqual(["restored", ["data", `data.${TAG}-kept`]]);
+
+  for (const _time of [1, 2]) {
+    await performDataOp({ op: "data.release", member, tag, keepsRestored: true }, context, never);
+    await perform("bringBack");
+  }
+  expect([content(), beside()]).toEqual(["original", ["data", `data.${TAG}-restored`]]);
 });

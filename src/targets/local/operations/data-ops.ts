@@ -6,6 +6,8 @@
 import { lstat, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { createError, FiredrillError } from "../../../core/errors.ts";
+import { keptTag, restoredTag } from "../../../core/etcd/kept-data.ts";
+import { type AsideFound, refuseEmptyStart } from "../../../operations/etcd/residue.ts";
 import { snapshotTool } from "../../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -34,7 +36,7 @@ const MAX_SHOWN_OFFSETS = 20;
 
 /**
  * Runs one operation on a data folder and returns what it did. Refuses while the member runs,
- * except for `data.discardAside`.
+ * except for `data.discardAside` and `data.keep`.
  */
 export async function performDataOp(
   op: DataOp,
@@ -42,9 +44,11 @@ export async function performDataOp(
   signal: AbortSignal,
 ): Promise<Json> {
   signal.throwIfAborted();
-  // Discarding doesn't touch the folder in use, and happens after the drill when members are
-  // running again.
-  if (op.op !== "data.discardAside" && (await context.isRunning(op.member))) {
+  const data = context.dataDir(op.member);
+  if (op.op === "data.release" && !(await exists(asidePath(data, keptTag(op.tag)))))
+    return { did: "nothing: nothing was kept" };
+  const isAsideOnly = op.op === "data.discardAside" || op.op === "data.keep";
+  if (!isAsideOnly && (await context.isRunning(op.member))) {
     const { member } = op;
     throw createError(
       "DATA_DIR_UNUSABLE",
@@ -52,7 +56,6 @@ export async function performDataOp(
       say`stop "${member}" first`,
     );
   }
-  const data = context.dataDir(op.member);
   switch (op.op) {
     case "data.setAside":
       return setAside(data, asidePath(data, op.tag));
@@ -62,6 +65,11 @@ export async function performDataOp(
       return bringBack(data, op.tag);
     case "data.discardAside":
       return discardAside(data, asidePath(data, op.tag));
+    case "data.keep":
+      return renameIfPresent(asidePath(data, op.tag), asidePath(data, keptTag(op.tag)));
+    case "data.release":
+      if (op.keepsRestored) await renameIfPresent(data, asidePath(data, restoredTag(op.tag)));
+      return renameIfPresent(asidePath(data, keptTag(op.tag)), asidePath(data, op.tag));
     case "data.flip":
       return flip(join(data, "member", "snap", "db"), op.marker, signal);
     case "data.restore":
@@ -88,6 +96,15 @@ export function describeDataOp(op: DataOp, context: DataContext): string {
       return `${printArgv(["rm", "-rf", data])} && ${printArgv(["mv", asidePath(data, op.tag), data])}`;
     case "data.discardAside":
       return printArgv(["rm", "-rf", asidePath(data, op.tag)]);
+    case "data.keep":
+      return printArgv(["mv", asidePath(data, op.tag), asidePath(data, keptTag(op.tag))]);
+    case "data.release":
+      return [
+        ...(op.keepsRestored ? [["mv", data, asidePath(data, restoredTag(op.tag))]] : []),
+        ["mv", asidePath(data, keptTag(op.tag)), asidePath(data, op.tag)],
+      ]
+        .map((argv) => printArgv(argv))
+        .join(" && ");
     case "data.flip":
       return `flip one bit in each "${op.marker}" in ${printArgv([join(data, "member", "snap", "db")])}`;
     case "data.restore":
@@ -99,8 +116,8 @@ export function describeDataOp(op: DataOp, context: DataContext): string {
 export async function findAsides(
   context: DataContext,
   members: readonly string[],
-): Promise<readonly { member: string; tag: string; path: string }[]> {
-  const found: { member: string; tag: string; path: string }[] = [];
+): Promise<readonly AsideFound[]> {
+  const found: AsideFound[] = [];
   for (const member of members) {
     const data = context.dataDir(member);
     const prefix = `${basename(data)}.`;
@@ -108,10 +125,25 @@ export async function findAsides(
     const tags = names
       .filter((name) => name.startsWith(prefix))
       .map((name) => ASIDE.exec(name.slice(prefix.length))?.[1]);
-    for (const tag of new Set(tags))
-      if (tag !== undefined) found.push({ member, tag, path: asidePath(data, tag) });
+    for (const tag of new Set(tags.filter((each) => each !== undefined))) {
+      const path = asidePath(data, tag);
+      const swap = `${printArgv(["mv", data, `${data}.newer`])} && ${printArgv(["mv", path, data])}`;
+      found.push({ member, tag, path, swap });
+    }
   }
   return found;
+}
+
+/** Throws if a member has no data because a drill has set it aside. */
+export async function requireData(context: DataContext, member: string): Promise<void> {
+  if (!(await isAbsentOrEmpty(context.dataDir(member)))) return;
+  if ((await findAsides(context, [member])).length > 0) throw refuseEmptyStart(member);
+}
+
+async function renameIfPresent(from: string, to: string): Promise<Json> {
+  if (!(await exists(from))) return { path: to, did: "nothing: there was no data" };
+  await renameDurably(from, to);
+  return { path: to, did: "renamed" };
 }
 
 async function setAside(data: string, aside: string): Promise<Json> {

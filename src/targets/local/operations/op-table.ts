@@ -38,7 +38,7 @@ import { localMetrics } from "../metrics.ts";
 import { pkiPaths } from "../pki.ts";
 import type { ComponentOp, MemberOp, Supervision } from "../supervision/control-protocol.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
-import { describeDataOp, performDataOp } from "./data-ops.ts";
+import { describeDataOp, performDataOp, requireData } from "./data-ops.ts";
 import type { DataContext, DataOp } from "./data-restore.ts";
 import { runHere } from "./disks.ts";
 import { componentNeeds, dataNeeds, type LocalNeeds, memberNeeds } from "./op-needs.ts";
@@ -103,12 +103,12 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
   return {
     ...familyEntries(OPERATIONS, refusal),
     "member.start": {
-      perform: async (op, signal) =>
-        supervision.act(
-          op,
-          op.joining === true ? await parts.clusterOf(op.member, signal) : null,
-          signal,
-        ),
+      perform: async (op, signal) => {
+        if (op.joining === true)
+          return supervision.act(op, await parts.clusterOf(op.member, signal), signal);
+        await requireData(parts.data, op.member);
+        return supervision.act(op, null, signal);
+      },
       describe: (op) => {
         const clusterState = op.joining === true ? "existing" : "new";
         const start = {

@@ -3,6 +3,7 @@ import { reports } from "../../../../test/support/message-values.ts";
 import { corruptedMember, markerKey, parseMarkerKey } from "../../../core/etcd/corrupted-member.ts";
 import type { UndoTimerState } from "../../../core/target/target.ts";
 import type { ClusterView, LinkView, MemberView } from "../../../core/target/view.ts";
+import type { AsideFound } from "../../../operations/etcd/residue.ts";
 import type { RunKeys } from "../../../operations/etcd/run-keys.ts";
 import type { SupervisorStatus } from "../supervision/control-protocol.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
@@ -52,7 +53,7 @@ function residue(seen: {
   components?: readonly ProcessState[];
   links?: readonly LinkView[];
   undoTimers?: readonly UndoTimerState[];
-  asides?: readonly { member: string; tag: string; path: string }[];
+  asides?: readonly AsideFound[];
   keys?: readonly RunKeys[];
   ignoreTags?: readonly string[];
 }) {
@@ -120,7 +121,7 @@ test("cut or slow links are reset", () => {
 });
 
 test("data set aside is restored for a stopped member and discarded for a running one, naming both paths", () => {
-  const aside = { member: "m1", tag: "fd-abc-2-kill", path: "/x/data.fd-abc-2-kill" };
+  const aside = { member: "m1", tag: "fd-abc-2-kill", path: "/x/data.fd-abc-2-kill", swap: "" };
   expect(residue({ asides: [aside] })).toMatchObject([
     {
       kind: "data-aside",
@@ -137,9 +138,9 @@ test("data set aside is restored for a stopped member and discarded for a runnin
 test("only the data, timer and keys of a run in progress are ignored", () => {
   const seen = {
     asides: [
-      { member: "m1", tag: "fd-abc-2-kill", path: "/a" },
-      { member: "m1", tag: "fd-abc-2-kill-x", path: "/b" },
-      { member: "m1", tag: "fd-other-1", path: "/c" },
+      { member: "m1", tag: "fd-abc-2-kill", path: "/a", swap: "" },
+      { member: "m1", tag: "fd-abc-2-kill-x", path: "/b", swap: "" },
+      { member: "m1", tag: "fd-other-1", path: "/c", swap: "" },
     ],
     undoTimers: [undoTimer("armed")],
     keys: [
@@ -237,3 +238,24 @@ test("components that are down or paused are found, and started or resumed", () 
     },
   ]);
 });
+
+test.each([true, false])(
+  "data that a restore keeps has no fix, if the member runs: %s",
+  (running) => {
+    const asides = ["m1", "m2"].map((name) => ({
+      member: name,
+      tag: "fd-abc-2-kept",
+      path: `/${name}/old`,
+      swap: `mv /${name}/old /${name}/data`,
+    }));
+    const found = residue({ asides, members: [member("m1", { running })] });
+    expect(found.filter(({ kind }) => kind.startsWith("data-"))).toMatchObject([
+      {
+        kind: "data-kept",
+        what: expect.stringContaining("m1: mv /m1/old /m1/data; m2: mv /m2/old"),
+        fix: [],
+        harmless: true,
+      },
+    ]);
+  },
+);

@@ -2,6 +2,7 @@
 // expire them, put them back, and wait until they are served. Private keys never leave the node.
 
 import { createError } from "../../../../core/errors.ts";
+import { isKeptTag } from "../../../../core/etcd/kept-data.ts";
 import { componentName } from "../../../../core/kube/client.ts";
 import type { certificateOperations } from "../../../../core/operations/certificates.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
@@ -209,7 +210,10 @@ function pkiResidue(
       "what",
       say`step ${tag} left a copy of node ${node}'s certificates in ${pkiAside(tag)}`,
     ),
-    fix: [{ op: "pki.bringBack", node, tag }, ...restartOps(node, scan, memberOn(node))],
+    // The keys from before a restore belong to the data that is kept with them.
+    ...(isKeptTag(tag)
+      ? { fix: [], harmless: true }
+      : { fix: [{ op: "pki.bringBack", node, tag }, ...restartOps(node, scan, memberOn(node))] }),
   };
 }
 

@@ -11,6 +11,11 @@ fd_used_kib() { du -sk "$1" | { read -r fd_used fd_rest; echo "$fd_used"; }; }
 # Earlier versions set the whole data folder aside, next to the original.
 fd_is_old() { [ -e "$fd_data.$1" ] || [ -e "$fd_data.$1.discarded" ]; }
 
+find_data() {
+  set -- "$fd_data"/.fd-*
+  if [ ! -e "$fd_live" ] && [ -e "$1" ]; then echo aside; else echo fine; fi
+}
+
 set_data_aside() {
   fd_aside=$fd_data/.$1
   if [ -e "$fd_aside/member" ]; then
@@ -86,6 +91,20 @@ bring_back_old_data() {
   mv -T "$fd_aside" "$fd_data" && fd_sync "${fd_data%/*}" || return 1
   rm -rf "$fd_aside.discarded" || return 1
   echo back
+}
+
+# FROM TO: renames the data and the keys that are aside under one tag.
+retag_aside() {
+  if [ -e "__PKI_ASIDES__/$1" ]; then mv -T "__PKI_ASIDES__/$1" "__PKI_ASIDES__/$2" && fd_sync "__PKI_ASIDES__" || return 1; fi
+  if [ ! -e "$fd_data/.$1" ]; then echo nothing; return 0; fi
+  mv -T "$fd_data/.$1" "$fd_data/.$2" && fd_sync "$fd_data" || return 1
+  echo renamed
+}
+
+# KEPT TAG [RESTORED]: with a third tag, the data in use is first set aside under that one.
+release_data() {
+  if [ -e "$fd_data/.$1" ] && [ -n "$3" ]; then set_data_aside "$3" >/dev/null || return 1; fi
+  retag_aside "$1" "$2"
 }
 
 discard_data_aside() {

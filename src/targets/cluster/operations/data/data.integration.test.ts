@@ -367,3 +367,30 @@ test("a plan shows the command lines", () => {
     "etcdutl snapshot restore /var/lib/firedrill/restore/snapshot.db --name=cp-1",
   );
 });
+
+test("kept data and keys are out of an undo's reach, until they are released", async () => {
+  const keys = join(root, "firedrill", "pki");
+  mkdirSync(join(keys, TAG), { recursive: true });
+  await tagged("data.setAside");
+  mkdirSync(dirname(db()), { recursive: true });
+  writeFileSync(db(), "restored");
+  const [member, tag] = ["cp-1", TAG];
+  for (const _time of [1, 2]) await perform({ op: "data.keep", member, tag });
+  await tagged("data.bringBack");
+  await tagged("data.discardAside");
+  expect([readFileSync(db(), "utf8"), readdirSync(keys)]).toEqual(["restored", [`${TAG}-kept`]]);
+
+  for (const _time of [1, 2]) {
+    await perform({ op: "data.release", member, tag, keepsRestored: true });
+    await tagged("data.bringBack");
+  }
+  expect([readFileSync(db(), "utf8"), readdirSync(keys)]).toEqual(["the database", [TAG]]);
+  expect(readFileSync(`${aside()}-restored/member/snap/db`, "utf8")).toBe("restored");
+});
+
+test("a member whose data is aside isn't started, because it would found an empty cluster", async () => {
+  await tagged("data.setAside");
+  await expect(perform({ op: "member.start", member: "cp-1" })).rejects.toMatchObject({
+    code: "DATA_DIR_UNUSABLE",
+  });
+});

@@ -1,15 +1,18 @@
 // Handles the operations on a stopped etcd member's data folder: move or copy it aside, corrupt it,
 // restore a snapshot into it, and bring the old data back.
 
+import { dirname } from "node:path";
 import { createError, FiredrillError } from "../../../../core/errors.ts";
+import { keptTag, restoredTag } from "../../../../core/etcd/kept-data.ts";
 import type { dataOperations, resetOperations } from "../../../../core/operations/data.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import { membersOn } from "../../../../core/target/view.ts";
 import { needsByteSearch, needsNodeSpace } from "../../../../nodes/access/node-needs.ts";
 import { runReadOnly, runScript } from "../../../../nodes/access/run-script.ts";
+import { pkiAside } from "../../../../nodes/layouts/own-paths.ts";
 import { isRunning } from "../../../../nodes/layouts/processes.ts";
-import { asidesResidue } from "../../../../operations/etcd/residue.ts";
+import { asidesResidue, refuseEmptyStart } from "../../../../operations/etcd/residue.ts";
 import { needsNothing } from "../../../../operations/op-table.ts";
 import { printArgv } from "../../../../system/exec.ts";
 import { type Message, say } from "../../../../text/say.ts";
@@ -22,6 +25,7 @@ import {
   type Leftovers,
   type NodeWork,
   type OperationNames,
+  skipOnNode,
 } from "../family.ts";
 import { needsData } from "./needs-data.ts";
 import { resetEntries } from "./reset.ts";
@@ -117,6 +121,30 @@ export function dataFamily(
         needs: needsNothing,
         undoTimer: (op) => onNode(op, "discard_data_aside"),
       },
+      "data.keep": {
+        perform: ({ member, tag }, signal) =>
+          retag({ ...memberOf(member), layout }, "retag_aside", [tag, keptTag(tag)], signal),
+        describe: (op) => commands(op, (_data, aside) => [["mv", aside, keptTag(aside)]]),
+        needs: needsNothing,
+        // A node's timer gets it only after the runner has performed it.
+        undoTimer: skipOnNode,
+      },
+      "data.release": {
+        perform: ({ member, tag, keepsRestored }, signal) =>
+          retag(
+            { ...memberOf(member), layout },
+            "release_data",
+            [keptTag(tag), tag, keepsRestored ? restoredTag(tag) : ""],
+            signal,
+          ),
+        describe: (op) =>
+          commands(op, (data, aside) => [
+            ...(op.keepsRestored ? [["mv", data, `${restoredTag(aside)}/member`]] : []),
+            ["mv", keptTag(aside), aside],
+          ]),
+        needs: needsNothing,
+        undoTimer: byGuardian,
+      },
       "data.flip": {
         perform: async ({ member, marker }, signal) =>
           flip(await stoppedMember(member, context, signal), marker, signal),
@@ -136,11 +164,14 @@ export function dataFamily(
       ...resetEntries(context, stopped),
     },
     shell: DATA_FUNCTIONS,
-    residue: { files: dataResidue },
+    residue: { files: (found) => dataResidue(found, layout) },
   };
 }
 
-function dataResidue({ view, nodes, memberOn, ignoreTags }: Leftovers): readonly Residue[] {
+function dataResidue(
+  { view, nodes, memberOn, ignoreTags }: Leftovers,
+  { etcd: { liveFolder }, certificates: { folder: keysFolder } }: ClusterContext["layout"],
+): readonly Residue[] {
   const lone = (view.machines ?? []).filter(
     ({ controlPlane, name }) => !controlPlane && membersOn(view, name).length === 0,
   );
@@ -148,7 +179,18 @@ function dataResidue({ view, nodes, memberOn, ignoreTags }: Leftovers): readonly
   const idle = new Set(lone.map(({ name }) => name));
   return asidesResidue(
     nodes.flatMap(({ node, scan }) =>
-      scan.dataAsides.map((aside) => ({ ...aside, member: memberOn(node) })),
+      scan.dataAsides.map((aside) => {
+        const live = `${dirname(aside.path)}/${liveFolder}`;
+        const moves = [
+          ["mv", live, `${aside.path}/newer`],
+          ["mv", `${aside.path}/member`, live],
+          ...(scan.pkiAsides.includes(aside.tag)
+            ? [["cp", "-a", `${pkiAside(aside.tag)}/.`, keysFolder]]
+            : []),
+        ];
+        const swap = moves.map((argv) => printArgv(argv)).join(" && ");
+        return { ...aside, member: memberOn(node), swap };
+      }),
     ),
     (name) =>
       idle.has(name) ||
@@ -228,6 +270,27 @@ async function discardAside(member: DataOwner, tag: string, signal: AbortSignal)
     path: asidePath(member, tag),
     did: did === "removed" ? "removed" : "nothing: nothing was aside",
   };
+}
+
+async function retag(
+  member: DataOwner,
+  name: "retag_aside" | "release_data",
+  tags: readonly string[],
+  signal: AbortSignal,
+): Promise<Json> {
+  const did = await call(member, name, tags, say`moving etcd's data to a backup folder`, signal);
+  return { node: member.machine.name, did };
+}
+
+/** Throws if a member has no data because a drill has set it aside. */
+export async function requireData(
+  member: ClusterMember,
+  { layout }: Pick<ClusterContext, "layout">,
+  signal: AbortSignal,
+): Promise<void> {
+  const what = say`looking for etcd's data`;
+  if ((await call({ ...member, layout }, "find_data", [], what, signal)) === "aside")
+    throw refuseEmptyStart(member.name);
 }
 
 async function flip(member: ClusterMember, marker: string, signal: AbortSignal): Promise<Json> {

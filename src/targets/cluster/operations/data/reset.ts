@@ -68,8 +68,10 @@ export function resetEntries(
     "data.rejoin": {
       perform: async ({ member, first }, signal) => {
         const from = monoMs();
-        const { machine } = await stopped(member, signal);
-        await procedures().join(machine, memberOf(first).machine, signal);
+        const { machine } = memberOf(member);
+        // A server that is not held has begun to join, and a restart would only delay that.
+        if ((await context.scan(machine, signal)).held.includes("etcd"))
+          await procedures().join(machine, memberOf(first).machine, signal);
         await waitForVoter(member, context, procedures().log, signal);
         await procedures().joined(machine, signal);
         return { node: machine.name, tookMs: Math.round(monoMs() - from) };

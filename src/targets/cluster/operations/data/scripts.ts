@@ -6,7 +6,7 @@
 
 import { DATA_RECEIPT } from "../../../../core/target/restarts.ts";
 import type { Layout } from "../../../../nodes/layouts/layout.ts";
-import { OWN } from "../../../../nodes/layouts/own-paths.ts";
+import { OWN, PKI_ASIDES } from "../../../../nodes/layouts/own-paths.ts";
 import { readScript } from "../../../../system/read-script.ts";
 
 /** Staging folder for a restore, inside the data folder. */
@@ -31,6 +31,7 @@ export const DATA_FUNCTIONS: string = readScript(import.meta.url, "data-function
   RESTORE_PART,
   RESTORE_FILES,
   DATA_RECEIPT,
+  PKI_ASIDES,
 });
 
 /**

@@ -14,6 +14,7 @@ import { readScript } from "../../../../system/read-script.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { ClusterContext, MachineLookup, Places } from "../../context.ts";
+import { requireData } from "../data/index.ts";
 import {
   byGuardian,
   type ClusterEntry,
@@ -72,7 +73,15 @@ export function processFamily(
     },
   };
   const start: ClusterEntry<ProcessOp> = {
-    perform: (op, signal) => findKeeper(op).start(context, signal),
+    perform: async (op, signal) => {
+      const keeper = findKeeper(op);
+      // Where one service runs everything, any start also starts the node's member.
+      if (context.layout.etcd.reset !== undefined)
+        for (const member of context.members)
+          if (member.machine.name === keeper.machine.name)
+            await requireData(member, context, signal);
+      return keeper.start(context, signal);
+    },
     describe: (op) => findKeeper(op).describeStart(),
     needs,
     undoTimer: (op) => {
@@ -101,8 +110,9 @@ export function processFamily(
     operations: {
       "member.stop": stop,
       "member.start": {
-        perform: (op, signal) => {
+        perform: async (op, signal) => {
           const keeper = memberKeeper(op.member, context);
+          if (op.joining !== true) await requireData(memberOf(op.member), context, signal);
           const begin = () =>
             isEdited(op) ? startEdited(op, keeper, context, signal) : keeper.start(context, signal);
           return inTurn(memberOf(op.member), begin, signal);
