@@ -310,11 +310,11 @@ export const CLAIMS: readonly Claim[] = [
     results: { "": "secrets" },
     summarize: ([first = ""]) => first.replace(/ in \d+ files.*/, ""),
     how: [
-      "We put recognizable values into a kubeconfig, a credential plugin, the environment, a parameter, private keys and a command's output. Then we search for those values in everything that Firedrill wrote.",
+      "We put recognizable values into parameters, the environment, assignments in commands, the logins and queries of URLs, a kubeconfig, a credential plugin, private keys and a command's output. Then we plan, run, kill and recover drills, and search for those values in everything that Firedrill wrote or sent, including plans, packs, webhooks and the live page.",
     ],
     limits: [
-      "If a command prints a secret on its own, Firedrill masks the secret only if it has 8 characters or more, and is in a variable with a name like `…PASSWORD`, `…TOKEN` or `…SECRET`.",
-      "A password in a playbook or a parameter stays in a saved plan. It also stays in Firedrill's home folder until the fault is undone. Only you can read those files, but it is safer to pass secrets in environment variables.",
+      "Firedrill recognizes a secret by its name or its shape. It masks a value of fewer than 8 characters only where the value is assigned.",
+      "A secret that an undo needs stays in a private file in Firedrill's home, and with the auto-undo timer, until the fault is undone. One that you write into your own command is in that command's arguments.",
     ],
   },
 ];

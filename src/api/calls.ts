@@ -31,7 +31,7 @@ import { targetText } from "../targets/index.ts";
 import { ENGLISH, messageText, say, type Text } from "../text/say.ts";
 import { isBucket, RUN_ADDRESS } from "../util/files/bucket-address.ts";
 import { freshSeed } from "../util/random.ts";
-import { redact, redactDeep, redactMessage } from "../util/redact.ts";
+import { redact, redactDeep, redactMessage, redactValues } from "../util/redact.ts";
 import { OPTIONS, readOptions } from "./options.ts";
 import type { ComparedRuns } from "./result-part.ts";
 import type * as Api from "./types.ts";
@@ -53,7 +53,7 @@ async function validate(io: Io, given: object): Promise<Api.ValidateResult> {
       line,
       column,
       code,
-      message,
+      message: redactValues(message),
       hint,
     })),
   };

@@ -1,9 +1,11 @@
 // The process that does the work of one API call.
+
 import { setMaxListeners } from "node:events";
 import { FiredrillError } from "../core/errors.ts";
 import { RunAborted } from "../runner/abort.ts";
 import { messageText } from "../text/say.ts";
 import { redact, redactMessage } from "../util/redact.ts";
+import { withSecrets } from "../util/secrets/known.ts";
 import { calls } from "./calls.ts";
 import { createIo } from "./io.ts";
 import type { Call, Failure, Reply } from "./protocol.ts";
@@ -12,7 +14,7 @@ setMaxListeners(0);
 const io = createIo((event) => void send({ event }));
 // A caller that dies stops the run, as Ctrl-C would.
 process.once("disconnect", () => process.kill(process.pid, "SIGTERM"));
-process.once("message", (call: Call) => void answer(call));
+process.once("message", (call: Call) => void withSecrets(io.env, () => answer(call)));
 
 async function answer({ name, options }: Call): Promise<void> {
   try {

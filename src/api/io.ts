@@ -6,14 +6,14 @@ import { processContext } from "../app/process-context.ts";
 import { isRawMeasurement } from "../core/records/event.ts";
 import { type Progress, progressLine } from "../report/progress/progress.ts";
 import { ENGLISH, messageText } from "../text/say.ts";
-import { redactMessage } from "../util/redact.ts";
+import { redactMessage, redactValues } from "../util/redact.ts";
 import { inertText } from "../util/terminal-text.ts";
 import type { RunEvent } from "./types.ts";
 
 export function createIo(send: (event: RunEvent) => void): Io {
   // A closed pipe must not end a run before its faults are undone.
   process.stderr.on("error", () => undefined);
-  const write = (text: string): void => void process.stderr.write(inertText(text));
+  const write = (text: string): void => void process.stderr.write(inertText(redactValues(text)));
   return {
     ...processContext(write),
     reporter: {

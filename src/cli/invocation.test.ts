@@ -1,6 +1,4 @@
 import { expect, test } from "vitest";
-import type { Playbook } from "../core/playbook.ts";
-import { plainInvocation } from "../core/records/invocation.ts";
 import { parseOptions } from "./command.ts";
 import { help } from "./commands/run.ts";
 import { describeInvocation } from "./invocation.ts";
@@ -50,13 +48,4 @@ test("--reports names the bucket, not the folder that stands in for it", () => {
   const options = { inOrder: [{ flag: "reports", value: "/tmp/outbox" }] };
   const { flags } = describeInvocation("run", options, { bucket: { url: "s3://drills/shop" } });
   expect(flags).toEqual([["reports", "s3://drills/shop"]]);
-});
-
-test("a parameter with the name of a secret is hidden", () => {
-  const parameters = {
-    dbPassword: { value: "hunter2", default: "" },
-    hold: { value: "5s", default: "1s" },
-  } as unknown as Playbook["parameters"];
-  const { set } = plainInvocation({ file: "own.yaml", parameters });
-  expect(set).toEqual({ dbPassword: "…", hold: "5s" });
 });

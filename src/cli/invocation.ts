@@ -2,7 +2,7 @@
 
 import type { Io } from "../app/io.ts";
 import { HIDDEN, type Invocation } from "../core/records/invocation.ts";
-import { isSecretPath } from "../core/secret-names.ts";
+import { isSecretPath } from "../util/secrets/names.ts";
 import type { ParsedOptions } from "./command.ts";
 
 /** They don't change the drill, or a repeat needs new ones. */

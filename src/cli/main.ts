@@ -1,5 +1,6 @@
 // The entry point of the command line, and the only place that connects it to the real streams.
 
+import { AsyncLocalStorage } from "node:async_hooks";
 import { setMaxListeners } from "node:events";
 import { fstatSync, writeSync } from "node:fs";
 import { isatty } from "node:tty";
@@ -10,6 +11,9 @@ import { missingFeature } from "../core/missing-feature.ts";
 import { EXIT } from "../core/outcome.ts";
 import { messageText } from "../text/say.ts";
 import { systemCode, writeAdvice } from "../util/files/write-error.ts";
+import { redactValues } from "../util/redact.ts";
+import { findSecrets } from "../util/secrets/find.ts";
+import { addSecrets, withSecrets } from "../util/secrets/known.ts";
 import { inertText } from "../util/terminal-text.ts";
 import { version } from "../util/version.ts";
 import { selectedBucket } from "./bucket/options.ts";
@@ -64,8 +68,21 @@ function finalExitCode(code: number, outputError: unknown): number {
 }
 
 /** Runs one command line; never throws. */
-export async function runCli(argv: readonly string[], real: ProcessIo): Promise<number> {
-  const raw = { ...real, stdout: guardSink(real.stdout), stderr: guardSink(real.stderr) };
+export function runCli(argv: readonly string[], real: ProcessIo): Promise<number> {
+  // Only the playbook tells whether a parameter is a secret, or the name of a Secret.
+  const flags = argv.filter((arg, at) => !arg.startsWith("--set=") && argv[at - 1] !== "--set");
+  return withSecrets(real.env, () => {
+    addSecrets(findSecrets(flags));
+    return dispatch(argv, {
+      ...real,
+      stdout: guardSink(real.stdout),
+      stderr: guardSink(real.stderr),
+      ask: (question, signal) => real.ask(redactValues(question), signal),
+    });
+  });
+}
+
+async function dispatch(argv: readonly string[], raw: ProcessIo): Promise<number> {
   const io = { ...raw, stdout: wrapLines(raw.stdout), stderr: wrapLines(raw.stderr) };
   let asked: { readonly help: CommandHelp; readonly args: readonly string[] } | null = null;
   try {
@@ -111,7 +128,8 @@ export async function runCli(argv: readonly string[], real: ProcessIo): Promise<
 /** Everything that a command prints passes here, after it was wrapped. */
 function guardSink(sink: Sink): Sink {
   return {
-    write: (text) => sink.write(inertText(text)),
+    // Signals and threads call back from outside the command, which knows the secrets.
+    write: AsyncLocalStorage.bind((text: string) => sink.write(inertText(redactValues(text)))),
     isTerminal: sink.isTerminal === true,
     get columns() {
       return sink.columns;

@@ -141,6 +141,8 @@ export interface Plan {
   readonly digestVersion?: typeof DIGEST_VERSION;
   readonly playbook: { readonly name: string; readonly sha256: string };
   readonly parameters: Readonly<Record<string, Json>>;
+  /** A slow digest of the parameters' real values, if one of them is masked. */
+  readonly secretsDigest?: string;
   readonly target: {
     readonly type: string;
     readonly fingerprint: string;

@@ -2,6 +2,7 @@
 // is written before every action, so writes are synchronous and a durable line is on disk when
 // `append` returns.
 
+import { AsyncLocalStorage } from "node:async_hooks";
 import {
   closeSync,
   existsSync,
@@ -157,6 +158,8 @@ function open(
   }
   let { seq, head, size } = start;
   let full = false;
+  // Signals and threads call back from outside the command, which knows the secrets.
+  const mask = AsyncLocalStorage.bind(redactDeep<EventBody>);
   const nowMs = (): number => round(monoMs() - start.anchorMs);
   const write = (line: Buffer): void => {
     for (let done = 0; done < line.length;)
@@ -179,7 +182,7 @@ function open(
         atMs: nowMs(),
         prev: head,
         salt: randomHex(8),
-        ...redactDeep(body),
+        ...mask(body),
       };
       const text = JSON.stringify(event);
       const line = Buffer.from(`${text}\n`);

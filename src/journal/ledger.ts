@@ -20,6 +20,7 @@ import type { Playbook } from "../core/playbook.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
+import { redactDeep } from "../util/redact.ts";
 import { withFileLock } from "./file-lock.ts";
 import { isMerged, type LedgerEntry, readChain } from "./ledger-chain.ts";
 
@@ -57,7 +58,7 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
     const text = JSON.stringify({
       seq: nextSeq,
       ts: wallNow().toISOString(),
-      ...entry,
+      ...redactDeep(entry),
       prev: head,
     } satisfies LedgerEntry);
     const completeBytes = before === "" ? 0 : statSync(file).size - Buffer.byteLength(torn);

@@ -13,7 +13,7 @@ import type { TargetFacts } from "../core/target/target.ts";
 import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { isObject } from "../util/json.ts";
-import { redact } from "../util/redact.ts";
+import { redactDeep } from "../util/redact.ts";
 import { shellWords } from "../util/shell-words.ts";
 import { shortCommand } from "./columns.ts";
 import { formatInstant } from "./format.ts";
@@ -41,8 +41,8 @@ export function renderPlan(
     [
       `Playbook ${plan.playbook.name} on a ${plan.target.type} target${disposable}${describeMembers(plan)}`,
       ...(versions.length === 0 ? [] : [`Versions: ${versions.join(", ")}`]),
-      ...Object.entries(plan.parameters).map(([name, value]) =>
-        redact(`Parameter ${name} = ${JSON.stringify(value)}`),
+      ...Object.entries(plan.parameters).map(
+        ([name, value]) => `Parameter ${name} = ${JSON.stringify(value)}`,
       ),
       "",
       ...plan.steps.flatMap((step, index) =>
@@ -94,8 +94,8 @@ export function renderApprovable(
       origin === null
         ? "This file doesn't say which cluster that is, or who planned it. Ask for a new plan to see both."
         : `Planned by ${JSON.stringify(origin.plannedBy)} at ${oneLine(formatInstant(origin.plannedAt))} (not verified)`,
-      ...Object.entries(parameters).map(([name, value]) =>
-        redact(`Parameter ${name} = ${JSON.stringify(value)}`),
+      ...Object.entries(redactDeep(parameters)).map(
+        ([name, value]) => `Parameter ${name} = ${JSON.stringify(value)}`,
       ),
       "",
       ...signed.steps.flatMap(
@@ -229,7 +229,7 @@ function listStepWording(
 export function renderPrograms({ commands }: Plan): readonly string[] {
   return Object.entries(commands?.probes ?? {}).map(([probe, argv]) => {
     const words = argv.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : JSON.stringify(word)));
-    return redact(`Probe "${probe}" runs for the whole run: ${words.join(" ")}`);
+    return `Probe "${probe}" runs for the whole run: ${words.join(" ")}`;
   });
 }
 
@@ -318,7 +318,7 @@ function renderRollback({ operations }: PlannedStep): readonly string[] {
     return ["   NO ROLLBACK: a guard that stops the run only ends the command"];
   return [
     `   if a guard stops the run, rolls back once, within ${formatDuration(rollback.timeoutMs)}:`,
-    `     ${oneLine(redact(shellWords(rollback.argv)), Infinity)}`,
+    `     ${oneLine(shellWords(rollback.argv), Infinity)}`,
   ];
 }
 

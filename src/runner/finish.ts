@@ -13,6 +13,7 @@ import type { AssertionChecked, SentinelCheck, StepIntent } from "../core/record
 import { recordField } from "../core/records/recorded.ts";
 import { atSite, splitBySite } from "../core/sites/sites.ts";
 import { programNamespaces, programPod } from "../core/target/playbook-needs.ts";
+import { recordableResidue } from "../core/target/recordable-residue.ts";
 import type { Residue, Target } from "../core/target/target.ts";
 import { type Journal, readJournal } from "../journal/journal.ts";
 import { judge } from "../measure/fold/fold.ts";
@@ -298,7 +299,7 @@ export async function cleanUp(
     if (context !== null) noteKeptData(context, found);
     appendIfPossible(journal, {
       type: "residue.scanned",
-      data: { found: countNewStops(found, context?.residueBefore ?? found) },
+      data: { found: recordableResidue(countNewStops(found, context?.residueBefore ?? found)) },
     });
   } catch (error) {
     const unseen = recordField("text", say`could not check for leftovers: ${errorText(error)}`);

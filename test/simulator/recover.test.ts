@@ -1,5 +1,6 @@
 // Tests recovery of what a dead runner left: timers, and claim marks on machines that were off when
 // `recover` started.
+
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -22,6 +23,7 @@ import {
 import type { RecoverOptions } from "../../src/runner/undo/sweep.ts";
 import { messageText, say, type Text } from "../../src/text/say.ts";
 import { bootId } from "../../src/util/process-identity.ts";
+import { withSecrets } from "../../src/util/secrets/known.ts";
 import { memoryTarget } from "../support/memory-target.ts";
 import { saying } from "../support/message-values.ts";
 import { intent, runStarted } from "../support/synthetic-run.ts";
@@ -141,6 +143,32 @@ test("an undo with a password runs as it was planned, and never as the journal r
   expect([(await recover(active, target)).left, ran]).toEqual([[], [argv]]);
   expect(readFileSync(active.journal, "utf8")).not.toContain("hunter2");
   expect(existsSync(exactUndoFile(home, "r1"))).toBe(false);
+});
+
+test("a journaled undo names its secret, and runs only once the value is given", async () => {
+  const argv = ["mysql", "-pInvented7Horse"];
+  const planned = intent("s1", "Lock", { undo: [{ op: "command.run", argv, timeoutMs: 1000 }] });
+  const ran: unknown[] = [];
+  const target: Target = {
+    ...memoryTarget(),
+    perform: async (op) => (op.op === "command.run" ? ran.push(op.argv) : null),
+  };
+  const timer = { id: "r1/s1", afterMs: 600_000, ops: planned.undo };
+  await target.armUndoTimer(timer, new AbortController().signal);
+  const die = () => deadRun({ type: "step.intent", data: planned });
+  const active = withSecrets({ MYSQL_PWD: "Invented7Horse" }, die);
+  const recoverWith = (env: Record<string, string>) =>
+    withSecrets(env, () => recover(active, target));
+
+  const { left } = await recoverWith({ MYSQL_PWD: "Another7Horse" });
+  expect(left.map((line) => messageText(line))).toContainEqual(
+    expect.stringContaining("Set FIREDRILL_SECRET_MYSQL_PWD"),
+  );
+  expect(ran).toEqual([]);
+
+  const given = await recoverWith({ FIREDRILL_SECRET_MYSQL_PWD: "Invented7Horse" });
+  expect([given.left, ran]).toEqual([[], [argv]]);
+  expect(readFileSync(active.journal, "utf8")).not.toContain("Invented7Horse");
 });
 
 test("a timer is disarmed although the target was unreachable at first", async () => {

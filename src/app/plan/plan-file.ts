@@ -1,4 +1,5 @@
 // Writes and reads the file that holds a plan.
+
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { createError } from "../../core/errors.ts";
@@ -13,8 +14,9 @@ import { wallNow } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { decodeText } from "../../util/files/decode-text.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { hasSecretValue } from "../../util/redact.ts";
-import { emit, type Io } from "../io.ts";
+import { redactDeep, wasRedacted } from "../../util/redact.ts";
+import { listSecretVariables, resolveSecrets } from "../../util/secrets/known.ts";
+import type { Io } from "../io.ts";
 import type { SavedSuite } from "../suite-reader.ts";
 import { isPlanRequest, type PlanRequest } from "./plan-request.ts";
 
@@ -35,20 +37,26 @@ export function writePlanFile(
   savePlanFile(io, file, { firedrill: "plan/v1", digest, origin, request, plan });
 }
 
-/**
- * Writes a plan, for its owner only if it seems to hold a secret. A plan can't be redacted, because
- * it must run exactly as approved.
- */
 export function savePlanFile(io: Io, file: string, saved: object): void {
-  const hasSecret = hasSecretValue(saved);
-  writeFileAtomic(
-    resolve(io.cwd, file),
-    `${JSON.stringify(saved, null, 2)}\n`,
-    hasSecret ? 0o600 : 0o644,
+  writeFileAtomic(resolve(io.cwd, file), `${JSON.stringify(redactDeep(saved), null, 2)}\n`, 0o644);
+}
+
+/** Completes a plan's `--set` values with the secrets that they only name. */
+export function resolvePlannedSet(
+  planned: PlanRequest["set"],
+  takesSet = true,
+): PlanRequest["set"] {
+  const set = resolveSecrets(planned);
+  const [name] = Object.entries(set).find(([, value]) => wasRedacted(value)) ?? [];
+  if (name === undefined) return set;
+  const variables = listSecretVariables(set).join(", ");
+  throw createError(
+    "USAGE",
+    say`the parameter "${name}" has a secret, which the plan doesn't hold`,
+    takesSet
+      ? say`give it again with --set ${name}=…, or set ${variables} in the environment`
+      : say`set ${variables} in the environment`,
   );
-  if (!hasSecret) return;
-  const warning = say`"${file}" seems to contain a password, so it was made readable only by you. Move secrets to environment variables before you share a plan`;
-  emit(io, { type: "warning", text: warning });
 }
 
 export interface SavedPlan {

@@ -11,8 +11,11 @@ import type { PlaybookTexts } from "../../playbook/read.ts";
 import type { Suite } from "../../playbook/suite.ts";
 import { say, type Text } from "../../text/say.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
+import { findSecrets } from "../../util/secrets/find.ts";
+import { addSecrets } from "../../util/secrets/known.ts";
 import { emit, type Io } from "../io.ts";
 import { loadRegistry } from "../registry.ts";
+import { listSecrets } from "./list-secrets.ts";
 import type { AddRequest } from "./playbook-loader.ts";
 
 /** Folder of the bundled playbooks. */
@@ -128,6 +131,8 @@ export async function parseAll(
         : { ...fromSuites.withWorkloads(again.playbook, settings), ...added };
     };
     const parsed = await parse();
+    // Problems quote the playbook's lines.
+    addSecrets("playbook" in parsed ? listSecrets(parsed.playbook) : findSecrets([text, set]));
     checked.push(
       "problems" in parsed
         ? { file, ...parsed }

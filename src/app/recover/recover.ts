@@ -10,6 +10,7 @@ import { withSites } from "../../core/sites/site-names.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
 import { featureReportStores } from "../../features/joined/report-stores.ts";
 import { type ActiveRun, isRunnerAlive, listActive } from "../../runner/state.ts";
+import { maskKeptSecrets } from "../../runner/undo/exact-undo.ts";
 import type { Recovered } from "../../runner/undo/sweep.ts";
 import { targetText } from "../../targets/index.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -96,6 +97,7 @@ export async function recover(
   listen: (io: Io) => RecoveryListener,
 ): Promise<Recovery> {
   const { bucketUrl, target, run, dryRun, forget } = options;
+  maskKeptSecrets(io.home);
   const work = (inner: Io): Promise<Recovery> => recoverOpenRuns(inner, options, listen(inner));
   if (bucketUrl === null && featureReportStores.length === 0) return work(io);
   const cluster = target === null ? null : historyName(targetText(target));

@@ -11,7 +11,6 @@ import { describeCustomOp, performCustomOp } from "../../operations/custom-ops.t
 import type { ActiveRun } from "../../runner/state.ts";
 import { exactIntent, undoByHand } from "../../runner/undo/exact-undo.ts";
 import { type Message, say } from "../../text/say.ts";
-import { redact } from "../../util/redact.ts";
 import type { Io } from "../io.ts";
 
 const GONE = { members: [], tls: null, kube: null };
@@ -39,7 +38,7 @@ export async function undoCommands(
           { prompt: null, connection: () => GONE, dir: io.home },
           io.interrupted,
         );
-        restored.push(say`"${name}" undone: ${redact(describeCustomOp(op))}`);
+        restored.push(say`"${name}" undone: ${describeCustomOp(op)}`);
       } catch (error) {
         io.interrupted.throwIfAborted();
         left.push(

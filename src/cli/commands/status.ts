@@ -1,4 +1,5 @@
 // The command `firedrill status`: show targets, open runs and anything left behind.
+
 import type { Io } from "../../app/io.ts";
 import { describedClusters } from "../../app/target/described-clusters.ts";
 import { createTargetHost, isOutOfReach, openTarget } from "../../app/target/open-target.ts";
@@ -9,6 +10,7 @@ import { EXIT } from "../../core/outcome.ts";
 import type { WeakSpot } from "../../core/records/weak-spot.ts";
 import { withSites } from "../../core/sites/site-names.ts";
 import { SITES_TYPE } from "../../core/sites/sites.ts";
+import { recordableResidue } from "../../core/target/recordable-residue.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
@@ -281,7 +283,7 @@ async function inspectTarget(io: Io, name: TargetName): Promise<LiveStatus> {
       view,
       ...(stillDown.length > 0 && { stillDown }),
       weakSpots: weakSpots.map(({ message: _message, ...spot }) => spot),
-      residue: residue.map(({ message: _message, ...left }) => left),
+      residue: recordableResidue(residue).map(({ message: _message, ...left }) => left),
       timers: await orUnknown(target.undoTimers(budget.signal)),
       problem: null,
       runningDrill: lockHolder(io.home, target.fingerprint)?.run ?? null,

@@ -1,8 +1,10 @@
 // Completes `run --plan FILE` with the playbook, parameters and target that the plan was made for.
-import type { SavedPlan } from "../../app/plan/plan-file.ts";
+
+import { resolvePlannedSet, type SavedPlan } from "../../app/plan/plan-file.ts";
 import { TARGET_FLAGS } from "../../app/plan/plan-request.ts";
 import type { SavedSuite } from "../../app/suite-reader.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
+import { setFlags } from "../parse-flags.ts";
 
 /** Adds what the command leaves out. Its own arguments win, and a guard then refuses a mismatch. */
 export function addPlanned(
@@ -18,7 +20,9 @@ export function addPlanned(
   );
   // Another playbook may not have these parameters.
   const isSamePlaybook = given.positionals.every((name) => playbooks.includes(name));
-  const setArgs = Object.entries(isSamePlaybook ? set : {}).map(
+  const ownSet = setFlags(given);
+  const missing = Object.entries(set).filter(([name]) => isSamePlaybook && !(name in ownSet));
+  const setArgs = Object.entries(resolvePlannedSet(Object.fromEntries(missing))).map(
     (pair) => `--set=${pair.join("=")}`,
   );
   const ownArgs = given.inOrder.map(({ flag, value }) =>

@@ -1,7 +1,5 @@
 // Records the command line of a run, so that a report can say how to repeat it.
 import type { Playbook } from "../playbook.ts";
-import { shippedName } from "../playbook-names.ts";
-import { isSecretName } from "../secret-names.ts";
 
 /** Stands for a value that may be a secret. */
 export const HIDDEN = "…";
@@ -27,28 +25,20 @@ export interface NeededSuite {
 
 /** `firedrill run` with the playbook's values, and no other flag. A suite brings its own values. */
 export function plainInvocation({
-  file,
   parameters,
   targetFrom,
   neededSuite,
-}: Pick<Playbook, "file" | "parameters"> &
+}: Pick<Playbook, "parameters"> &
   Pick<Invocation, "targetFrom"> & { readonly neededSuite?: NeededSuite }): Invocation {
   const changed = Object.entries(parameters)
     .filter(([, each]) => each.value !== each.default)
     .map(([name, { value }]) => [name, value] as const);
   const given = neededSuite === undefined ? changed : Object.entries(neededSuite.set);
-  // A shipped playbook's "secret" is only the name of a Secret.
-  const mayBeSecret = (name: string, value: unknown): boolean =>
-    typeof value !== "boolean" &&
-    isSecretName(name) &&
-    (shippedName(file) === null || neededSuite !== undefined);
   return {
     command: "run",
     flags: [],
     ...(targetFrom !== undefined && { targetFrom }),
     ...(neededSuite !== undefined && { suite: neededSuite.file }),
-    set: Object.fromEntries(
-      given.map(([name, value]) => [name, mayBeSecret(name, value) ? HIDDEN : String(value)]),
-    ),
+    set: Object.fromEntries(given.map(([name, value]) => [name, String(value)])),
   };
 }

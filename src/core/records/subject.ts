@@ -1,9 +1,11 @@
 // A result belongs to a playbook, its target and its subject: the backup, database or service that
 // was drilled. A parameter names the subject unless it is known to be tuning, because merging two
 // subjects would let one's pass hide the other's failure.
+
 import { sha256 } from "../../util/digest.ts";
 import { isObject } from "../../util/json.ts";
 import { redactDeep } from "../../util/redact.ts";
+import { withoutSecretNames } from "../../util/secrets/known.ts";
 import { backupSubject } from "../backup/subject.ts";
 import type { Playbook } from "../playbook.ts";
 import type { RunRecord } from "./record.ts";
@@ -67,7 +69,14 @@ export function subjectField({ parameters = {}, method = [], probes = [] }: Part
   );
   const steps = method.flatMap((step) => (step.kind === "drill" ? [step.with] : []));
   const probeSettings = probes.map(({ params }) => params);
-  const subject = describeSubject(redactDeep(values), redactDeep(steps), redactDeep(probeSettings));
+  // A subject stays the same however a secret was passed.
+  const json = JSON.stringify(redactDeep({ parameters: values, steps, probeSettings }));
+  const masked = JSON.parse(withoutSecretNames(json)) as {
+    parameters: Values;
+    steps: Values[];
+    probeSettings: Values[];
+  };
+  const subject = describeSubject(masked.parameters, masked.steps, masked.probeSettings);
   return subject === "" ? {} : { subject };
 }
 

@@ -12,7 +12,6 @@ import { inheritField, inheritKubeconfig } from "../../core/target/surroundings.
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { ownField } from "../../util/json.ts";
-import { redact, redactOutput } from "../../util/redact.ts";
 import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { unproved } from "../shared/unproved.ts";
 import { listRemaining, listRemovals, requireRemovable } from "./removals.ts";
@@ -22,19 +21,9 @@ type State = { readonly watched?: Watched };
 type Remaining = { readonly remaining: readonly string[] };
 
 const program = () =>
-  z
-    .union([z.string(), z.array(z.string()).min(1)], {
-      error: "write a command line, or a list of a program and its arguments",
-    })
-    .refine((given) => !spellsOutSecret([given].flat().join(" ")), {
-      error: "reports show this command, so pass its secret in the environment",
-    });
-
-/** Whether it has a secret that the journal would not mask. A variable's name is none. */
-function spellsOutSecret(line: string): boolean {
-  const literal = line.replace(/["']?\$\S*/g, "[redacted]");
-  return redactOutput(literal, {}) !== redact(literal);
-}
+  z.union([z.string(), z.array(z.string()).min(1)], {
+    error: "write a command line, or a list of a program and its arguments",
+  });
 
 /** Empty for a blank line, which is how a playbook's parameter says "none". */
 function toArgv(given: string | string[] = ""): string[] {

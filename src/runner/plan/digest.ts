@@ -4,6 +4,7 @@
 import type { Plan, PlannedRunbook, PlannedStep } from "../../core/plan.ts";
 import { sha256 } from "../../util/digest.ts";
 import { stableStringify } from "../../util/json.ts";
+import { withoutSecretNames } from "../../util/secrets/known.ts";
 import { planDigestV1 } from "./digest-v1.ts";
 
 /**
@@ -17,6 +18,7 @@ export const PLAN_FIELDS: FieldRoles<Plan> = {
   digestVersion: "covered",
   playbook: "covered",
   parameters: "covered",
+  secretsDigest: "covered",
   target: "covered",
   seed: "covered",
   suppliedParts: "covered",
@@ -99,7 +101,7 @@ export function planDigest(plan: Plan): string {
     undoes: step.undoes === null ? null : ids.get(step.undoes),
     runbook: step.runbook && pickCovered(step.runbook, RUNBOOK_FIELDS),
   }));
-  return sha256(stableStringify({ ...pickCovered(plan, PLAN_FIELDS), steps }));
+  return sha256(withoutSecretNames(stableStringify({ ...pickCovered(plan, PLAN_FIELDS), steps })));
 }
 
 function pickCovered<T extends object>(value: T, roles: FieldRoles<T>): object {

@@ -8,6 +8,7 @@ import {
 } from "../../core/planning/operations.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { stableStringify } from "../../util/json.ts";
+import { withoutSecretNames } from "../../util/secrets/known.ts";
 
 /**
  * Words each difference. A changed playbook, parameter or cluster is reported alone, because the
@@ -26,6 +27,8 @@ export function findPlanChanges(saved: Plan, now: Plan): readonly Message[] {
       : []),
   ];
   if (causes.length > 0) return causes;
+  if (saved.secretsDigest !== now.secretsDigest && saved.seed === now.seed)
+    return [say`a secret in the parameters differs from the planned one`];
   const members = ({ target }: Plan): readonly string[] =>
     target.members.map(({ name, id }) => (id === null ? name : `${name} (${id})`));
   return [
@@ -114,5 +117,6 @@ function compareLists(
 }
 
 function differ(one: unknown, other: unknown): boolean {
-  return stableStringify(one ?? null) !== stableStringify(other ?? null);
+  const print = (value: unknown): string => withoutSecretNames(stableStringify(value ?? null));
+  return print(one) !== print(other);
 }

@@ -32,10 +32,12 @@ import { planDigest } from "./digest.ts";
 import { asApproved, asV1 } from "./digest-v1.ts";
 import { planHold, resolveGoal } from "./goal.ts";
 import { explainUnwatched, listSupplied } from "./list-supplied.ts";
+import { maskPlan } from "./mask-plan.ts";
 import { measureImpact } from "./measure-impact.ts";
 import { describeReach, readReach } from "./reach.ts";
 import { PLANNING, readContext } from "./read-context.ts";
 import { timeDose } from "./rise.ts";
+import { ruleDigest } from "./rule.ts";
 import { planSilence } from "./silent-nodes.ts";
 import { slowChecksMs, warnOfSlowChecks } from "./slow-checks.ts";
 import { stepDeadline } from "./step-deadline.ts";
@@ -218,10 +220,17 @@ export async function makeRunPlan(
   if (exercise !== undefined) {
     const isV1 = exercise.planned.digestVersion === undefined;
     const live = await make(exercise.planned.prefersWatched === true, isV1);
-    return isV1 ? asV1(live) : live;
+    if (isV1) return asV1(live);
+    const masked = maskPlan(live);
+    return (
+      [masked, live].find((each) => ruleDigest(each) === ruleDigest(exercise.planned)) ?? masked
+    );
   }
-  const plan = await make(true, false);
+  const live = await make(true, false);
+  const plan = maskPlan(live);
   if (approvedPlan === null || planDigest(plan) === approvedPlan) return plan;
+  // Plans up to 0.7 were digested with their secrets.
+  if (planDigest(live) === approvedPlan) return live;
   for (const prefersWatched of plan.prefersWatched === true ? [true, false] : [true]) {
     const earlier = await make(prefersWatched, true);
     if (planDigest(earlier) === approvedPlan) return earlier;

@@ -32,6 +32,7 @@ import { readCluster } from "../recheck.ts";
 import type { RunOptions } from "../run-options.ts";
 import { resolveSurroundings, surroundCommands, withCommands } from "../surroundings.ts";
 import { confineTarget } from "./confine-target.ts";
+import { maskPlan } from "./mask-plan.ts";
 import { gentlePace } from "./pace.ts";
 import { makePlan } from "./plan.ts";
 import { supplyDefaults } from "./supply.ts";
@@ -109,5 +110,5 @@ export async function previewRun(
     ...(await planProgramPods(probing, signal)).findings,
     ...(await askFeatures((each) => each.preview?.(playbook, signal))),
   ];
-  return { plan, findings, view };
+  return { plan: maskPlan(plan), findings, view };
 }

@@ -23,7 +23,7 @@ export function ruleDigest(plan: Plan): string {
     stableStringify({
       digestVersion,
       playbook,
-      parameters,
+      parameters: plan.secretsDigest ?? parameters,
       seed,
       cluster,
       runbooks,

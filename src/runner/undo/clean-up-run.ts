@@ -1,4 +1,5 @@
 // Removes what a run has left once its faults are undone: timers, leftovers and test data.
+
 import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
 import { deleteRunCanaries } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
@@ -10,8 +11,10 @@ import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
+import { wasRedacted } from "../../util/redact.ts";
 import { type ActContext, appendIfPossible, performOpsWithRetries } from "../acts.ts";
 import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
+import { resolveIntent, undoByHand } from "./exact-undo.ts";
 import { sparingOldData } from "./no-return.ts";
 import { findRunStarted, type Recovery } from "./recovery.ts";
 import { disarm, undoTimerId } from "./timer.ts";
@@ -28,7 +31,12 @@ export async function cleanUpRun(
   const { journal, target } = context;
   using budget = deadline(say`cleaning up`, CLEANUP_BUDGET_MS);
   await disarmEnded(context, run.run, events, budget.signal);
-  for (const intent of uncleanedIntents(events)) {
+  for (const journaled of uncleanedIntents(events)) {
+    const intent = resolveIntent(options.home, run.run, journaled);
+    if (wasRedacted(intent.cleanup)) {
+      left.push(undoByHand(run.run, intent));
+      continue;
+    }
     options.onProgress(say`cleaning up after "${intent.name}"`);
     const failures = await performOpsWithRetries(
       atSite(context, intent.site),

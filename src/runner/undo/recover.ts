@@ -10,6 +10,7 @@ import { describeChanges } from "../../core/records/changes.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { findDirection, openIntents } from "../../core/records/open-intents.ts";
 import { recordField } from "../../core/records/recorded.ts";
+import { recordableResidue } from "../../core/target/recordable-residue.ts";
 import type { FixedFacts } from "../../core/target/restarts.ts";
 import { harmfulResidue, type Target } from "../../core/target/target.ts";
 import { featureRecoveryHooks } from "../../features/joined/recovery-hooks.ts";
@@ -162,7 +163,10 @@ export async function recoverRun(
     claim = await takeOver(target, run.run, options.operator);
     residue = await findLeftovers(target);
   }
-  appendIfPossible(journal, { type: "residue.scanned", data: { found: residue } });
+  appendIfPossible(journal, {
+    type: "residue.scanned",
+    data: { found: recordableResidue(residue) },
+  });
   left.push(...harmfulResidue(residue).map(({ message, what }) => message ?? what));
   for (const { message, what } of residue.filter(({ harmless }) => harmless === true))
     options.onProgress(message ?? what);

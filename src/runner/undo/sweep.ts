@@ -18,6 +18,8 @@ import { type Message, say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
+import { findSecrets } from "../../util/secrets/find.ts";
+import { addSecrets } from "../../util/secrets/known.ts";
 import type { Adapters } from "../adapters.ts";
 import { announceWait, withWaitLimit } from "../announce-wait.ts";
 import { takeOver } from "../claim.ts";
@@ -86,6 +88,7 @@ export async function sweepTarget(
   await repairs.apiServers();
   const traces: UndoTimerState[] = [];
   for (const undoTimer of (await target.undoTimers(budget.signal)).toReversed()) {
+    addSecrets(undoTimer.ops.flatMap((op) => ("argv" in op ? findSecrets(op.argv) : [])));
     if (undoTimer.state === "armed" || undoTimer.state === "failed") {
       const isDone = await takeOverTimer(undoTimer, target, repairs, budget.signal);
       if (!isDone && (await isStillTrace(undoTimer, target, budget.signal))) {

@@ -16,6 +16,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     "playbook/schema/measuring.ts probeShape",
     "playbook/schema/method.ts drillStep",
     "text/say.ts printers",
+    "util/secrets/locate.ts searches",
   ],
   "It remembers a fact about this machine, or a file of this package.": [
     "features/exercises/app/limit-origins.ts readShippedTexts",
@@ -40,6 +41,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     "util/clock.ts passedClock",
     "util/duration.ts PART",
     "util/op-progress.ts listener",
+    "util/secrets/known.ts known",
   ],
   "Its file is a program, with a process or thread of its own.": [
     "features/databases/probes/writer/loader.ts loading",

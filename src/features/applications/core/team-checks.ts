@@ -41,5 +41,5 @@ export function listTeamChecks({ lookups = [] }: Playbook): readonly TeamCheck[]
 
 /** The check's name in reports: "helm test", or its command with secrets masked. */
 export function teamCheckName(check: TeamCheck): string {
-  return check.id === "command" ? redactOutput(check.line, {}) : "helm test";
+  return check.id === "command" ? redactOutput(check.line) : "helm test";
 }

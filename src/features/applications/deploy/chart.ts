@@ -13,9 +13,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
 import type { DeploySource } from "../../../core/application/deploy.ts";
-import { isSecretPath } from "../../../core/secret-names.ts";
 import { savedText } from "../../../util/files/decode-text.ts";
 import { ownField } from "../../../util/json.ts";
+import { isSecretPath } from "../../../util/secrets/names.ts";
 import { type ProgramCall, type ProgramOutput, runProgram } from "./programs.ts";
 import { findValueSecrets } from "./secrets.ts";
 

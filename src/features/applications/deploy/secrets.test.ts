@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isSecretPath } from "../../../core/secret-names.ts";
+import { isSecretPath } from "../../../util/secrets/names.ts";
 import { listAllObjects, splitDocuments } from "./documents.ts";
 import { createMask, digestObjects, findManifestSecrets, findValueSecrets } from "./secrets.ts";
 

@@ -1,10 +1,11 @@
 // Keeps the secret values of a deployment out of messages and digests.
 
 import { stripVTControlCharacters } from "node:util";
-import { isSecretName, SELECTOR_NAME } from "../../../core/secret-names.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { isObject, stableStringify } from "../../../util/json.ts";
 import { redactOutput } from "../../../util/redact.ts";
+import { listSpellings } from "../../../util/secrets/locate.ts";
+import { isSecretName, SELECTOR_NAME } from "../../../util/secrets/names.ts";
 import { listContainers, type ManifestObject } from "./documents.ts";
 
 /** Masking shorter values would garble every line, and hide nothing worth hiding. */
@@ -50,17 +51,13 @@ export type Mask = (output: string) => string;
 export function createMask(secrets: readonly string[]): Mask {
   const spellings = secrets
     .flatMap((value) =>
-      [
-        value,
-        ...value.split("\n").map((line) => line.trim()),
-        /:\/\/[^/:@\s]*:([^@\s]+)@/.exec(value)?.[1] ?? "",
-        quoteForJson(value),
-        quoteForGo(value),
-        // kubectl quotes its own annotation with the last applied object.
-        quoteForJson(quoteForGo(value)),
-        encodeURIComponent(Buffer.from(value).toString()),
-        Buffer.from(value).toString("base64"),
-      ].filter(() => value.length >= MIN_LENGTH),
+      value.length < MIN_LENGTH
+        ? []
+        : [
+            ...listSpellings(value),
+            ...value.split("\n").map((line) => line.trim()),
+            /:\/\/[^/:@\s]*:([^@\s]+)@/.exec(value)?.[1] ?? "",
+          ],
     )
     .filter((spelling) => spelling.length >= MIN_LENGTH);
   const longestFirst = [...new Set(spellings)].toSorted((a, b) => b.length - a.length);
@@ -71,19 +68,7 @@ export function createMask(secrets: readonly string[]): Mask {
         (rest, value) => rest.replaceAll(value, "[redacted]"),
         stripVTControlCharacters(output),
       ),
-      {},
     );
-}
-
-function quoteForJson(value: string): string {
-  return JSON.stringify(value).slice(1, -1);
-}
-
-function quoteForGo(value: string): string {
-  return quoteForJson(value).replaceAll(
-    /[&<>]/g,
-    (sign) => `\\u00${Buffer.from(sign).toString("hex")}`,
-  );
 }
 
 /**

@@ -1,8 +1,8 @@
 // Drafts the Secrets, ConfigMaps, accounts, priority classes and claims that pods refer to.
 
-import { isSecretName } from "../../../core/secret-names.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { counted, say } from "../../../text/say.ts";
+import { isSecretName } from "../../../util/secrets/names.ts";
 import type { Entry, PodEntry } from "../deploy/missing/manifests.ts";
 import { type Gap, listGaps } from "../deploy/missing/objects.ts";
 import { findWriters } from "../deploy/missing/writers.ts";

@@ -1,6 +1,6 @@
 // Guesses a harmless value for a setting from its name.
 
-import { isSecretName } from "../../../core/secret-names.ts";
+import { isSecretName } from "../../../util/secrets/names.ts";
 
 /** Every login gets this one, so that a client and its server agree. */
 export const TEST_PASSWORD = "firedrill-test";

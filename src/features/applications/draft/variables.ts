@@ -1,8 +1,8 @@
 // Lists the variables of an application's containers, with their values or the places that lack
 // them. It never reads the value of a Secret.
 
-import { isSecretName } from "../../../core/secret-names.ts";
 import { compareText } from "../../../util/compare.ts";
+import { isSecretName } from "../../../util/secrets/names.ts";
 import {
   type Entry,
   entriesAt,

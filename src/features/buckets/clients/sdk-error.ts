@@ -17,7 +17,6 @@ export function describeSdkError(error: unknown, env: Env): string {
     )
     .replace(/Provided command: .*/s, "the executable's command could not be parsed")
     .replace(/(Unexpected token|").*is not valid JSON/s, "invalid JSON")
-    .replace(/\b(sig|AccountKey)=[^\s&;]+/gi, "$1=[redacted]")
     .replace(/\s*RequestId:.*/s, "")
     .replace(/\s+/g, " ")
     .slice(0, MAX_LENGTH)

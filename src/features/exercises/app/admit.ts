@@ -4,6 +4,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
+import { resolvePlannedSet } from "../../../app/plan/plan-file.ts";
 import {
   parseAll,
   readNamedPlaybooks,
@@ -38,7 +39,12 @@ export async function plannedPlaybook(
     };
   if (text.sha256 !== plan.playbook.sha256)
     return { problem: say`playbook "${file}" changed after it was planned` };
-  const [parsed = { problems: [] }] = await parseAll(io, read, registry, set);
+  const [parsed = { problems: [] }] = await parseAll(
+    io,
+    read,
+    registry,
+    resolvePlannedSet(set, false),
+  );
   return "playbook" in parsed
     ? parsed
     : { problem: say`${file}: ${parsed.problems.map(({ message }) => message).join("; ")}` };

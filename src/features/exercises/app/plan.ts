@@ -14,6 +14,7 @@ import { resolveDrill } from "../../../runner/plan/resolve-drill.ts";
 import { exerciseDigest } from "../../../runner/plan/rule.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
+import { redactDeep } from "../../../util/redact.ts";
 import type { ExercisePlan } from "../core/records/exercise.ts";
 import { computeDigests } from "../runner/compute-digests.ts";
 import { traceLimits } from "./limit-origins.ts";
@@ -82,7 +83,7 @@ export async function planExercise(io: Io, options: SuiteRequest): Promise<Plann
         )
       : [];
   const { type, name, environment, fingerprint } = target;
-  const exercise: ExercisePlan = {
+  const exercise = redactDeep<ExercisePlan>({
     name: suite?.name ?? "exercise",
     title: suite?.title ?? named.join(", "),
     named,
@@ -103,7 +104,7 @@ export async function planExercise(io: Io, options: SuiteRequest): Promise<Plann
           ]
         : [],
     ),
-  };
+  });
   const notNow = [
     ...new Map(
       resolved

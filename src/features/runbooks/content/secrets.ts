@@ -4,11 +4,10 @@
 import { joinSpans, type Row, type Span } from "../../../core/runbook/content.ts";
 import { redactOutput } from "../../../util/redact.ts";
 
-const SECRET_IN_ADDRESS =
-  /([?&#][\w-]{0,40}(?:token|secret|signature|credential|password)=|[?&](?:sig|key|auth)=|hooks\.slack\.com\/services\/)[^\s&#"']+/gi;
+const SLACK_HOOK = /(hooks\.slack\.com\/services\/)[^\s&#"']+/gi;
 
 export function redactText(text: string): string {
-  return redactOutput(text, {}).replace(SECRET_IN_ADDRESS, "$1[redacted]");
+  return redactOutput(text).replace(SLACK_HOOK, "$1[redacted]");
 }
 
 /** Masks secrets, also one whose name is in another span, as in "**Password:** `x`". */

@@ -1,7 +1,8 @@
 // Finds the hosts outside the cluster that pods' variables name. It reads no Secret.
-import { isSecretName } from "../../../../core/secret-names.ts";
+
 import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
+import { isSecretName } from "../../../../util/secrets/names.ts";
 import {
   type Entry,
   entriesAt,
