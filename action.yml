@@ -36,6 +36,12 @@ inputs:
   load-image:
     description: "For kind: images that the job has built, or .tar files, one a line."
     default: ""
+  allow-host:
+    description: Hosts outside the cluster that deployed pods may reach, one HOST:PORT a line.
+    default: ""
+  unsealed:
+    description: With true, deployed pods can reach whatever the runner can.
+    default: "false"
   node-image:
     description: "For kind: the node image, and with it the version of Kubernetes. Empty: the configuration file's own, or else kindest/node:v1.34.0."
     default: ""
@@ -63,6 +69,9 @@ inputs:
   artifact:
     description: Name of the artifact with the reports; each job of a matrix needs its own. Empty for none.
     default: firedrill-${{ github.job }}
+  cluster-logs:
+    description: "For kind: with true, a failed job also uploads the cluster's logs. Secrets in them are not masked."
+    default: "false"
 
 outputs:
   outcome:
@@ -167,6 +176,8 @@ runs:
         FROM_VALUES: ${{ inputs.from-values }}
         FROM_HELM_SET: ${{ inputs.from-helm-set }}
         LOAD_IMAGE: ${{ inputs.load-image }}
+        ALLOW_HOST: ${{ inputs.allow-host }}
+        UNSEALED: ${{ inputs.unsealed }}
         REPEAT: ${{ inputs.repeat }}
         COMPARE: ${{ inputs.compare }}
         MIN_CHANGE: ${{ inputs.min-change }}
@@ -192,6 +203,8 @@ runs:
         add --from-values "$FROM_VALUES"
         add --from-helm-set "$FROM_HELM_SET"
         add --load-image "$LOAD_IMAGE"
+        add --allow-host "$ALLOW_HOST"
+        if [ "$UNSEALED" = true ]; then options+=(--unsealed); fi
         add --repeat "$REPEAT"
         add --compare "$COMPARE"
         add --min-change "$MIN_CHANGE"
@@ -216,7 +229,7 @@ runs:
         if [ "$code" = 4 ]; then echo "outcome=left-broken" >>"$GITHUB_OUTPUT"; fi
         exit "$code"
 
-    - if: (failure() || cancelled()) && inputs.target == 'kind'
+    - if: (failure() || cancelled()) && inputs.target == 'kind' && inputs.cluster-logs == 'true'
       shell: bash
       run: |
         for folder in "$RUNNER_TEMP"/firedrill-home/kind/*/; do
@@ -228,7 +241,7 @@ runs:
       if: always() && inputs.target == 'kind' && steps.drill.outcome != 'skipped'
       shell: bash
       run: FIREDRILL_HOME=$RUNNER_TEMP/firedrill-home node "$RUNNER_TEMP/firedrill/bin/firedrill.js" down --all --force
-    - if: (failure() || cancelled()) && inputs.target == 'kind' && inputs.artifact != ''
+    - if: (failure() || cancelled()) && inputs.target == 'kind' && inputs.cluster-logs == 'true' && inputs.artifact != ''
       uses: actions/upload-artifact@v7
       with:
         name: logs-${{ inputs.artifact }}

@@ -13,6 +13,9 @@ spec:
     values: { default: "", description: "Values files for the last of them, separated by spaces." }
     upgrade-from: { default: "", description: "The old release of the last entries of deploy, separated by spaces. The upgrade from it is drilled first." }
     from-values: { default: "", description: "Values files for the last old chart instead of the new one's values, separated by spaces." }
+    allow-host: { default: "", description: "Hosts outside the cluster that deployed pods may reach, each as HOST:PORT, separated by spaces." }
+    unsealed: { type: boolean, default: false, description: Let deployed pods reach whatever the runner can. }
+    cluster-logs: { type: boolean, default: false, description: Keep the cluster's logs after a failure. Secrets in them are not masked. }
     options: { default: "", description: "More options of firedrill run, such as --namespace shop --repeat 5 --compare main-reports." }
     node-image: { default: "", description: "Empty: the configuration file's own, or else kindest/node:v1.34.0." }
     kind-version: { default: v0.33.0 }
@@ -47,6 +50,7 @@ spec:
     DRILL_VALUES: $[[ inputs.values ]]
     DRILL_UPGRADE_FROM: $[[ inputs.upgrade-from ]]
     DRILL_FROM_VALUES: $[[ inputs.from-values ]]
+    DRILL_ALLOW_HOST: $[[ inputs.allow-host ]]
     DRILL_OPTIONS: $[[ inputs.options ]]
     KIND_VERSION: $[[ inputs.kind-version ]]
     DRILL_KUBECTL_VERSION: $[[ inputs.kubectl-version ]]
@@ -106,6 +110,8 @@ spec:
       for each in $DRILL_VALUES; do set -- "$@" --values "$each"; done
       for each in $DRILL_UPGRADE_FROM; do set -- "$@" --upgrade-from "$each"; done
       for each in $DRILL_FROM_VALUES; do set -- "$@" --from-values "$each"; done
+      for each in $DRILL_ALLOW_HOST; do set -- "$@" --allow-host "$each"; done
+      if [ "$[[ inputs.unsealed ]]" = true ]; then set -- "$@" --unsealed; fi
       set +f
     # The cluster stays for its logs, and goes with the job's docker daemon.
     - $INSIDE npx --no firedrill run $PLAYBOOKS --retry --target kind --keep --reports "$REPORTS" "$@" $DRILL_OPTIONS
@@ -119,7 +125,7 @@ spec:
     - |
       echo "FIREDRILL_REPORT_FOLDER=$REPORTS" >firedrill.env
       sed 's/^outcome=/FIREDRILL_OUTCOME=/; s/^worst-limit=/FIREDRILL_WORST_LIMIT=/; s/^comparison=/FIREDRILL_COMPARISON=/' .firedrill-outputs >>firedrill.env || true
-      if [ "$CI_JOB_STATUS" != success ]; then
+      if [ "$CI_JOB_STATUS" != success ] && [ "$[[ inputs.cluster-logs ]]" = true ]; then
         for cluster in $($INSIDE kind get clusters); do $INSIDE kind export logs "cluster-logs/$cluster" --name "$cluster"; done
       fi
   artifacts:

@@ -85,7 +85,7 @@ export interface RunOptions extends Omit<PlanOptions, "out"> {
   readonly replaceOldImages?: Readonly<Record<string, string>>;
   /** For kind: manifests that replace what only your own clusters have. */
   readonly standIns?: readonly string[];
-  /** For kind: pods can reach nothing outside the cluster but `allowHosts`. */
+  /** For kind: deployed pods reach nothing outside the cluster but `allowHosts`, unless this is false. */
   readonly sealed?: boolean;
   /** Such as "api.example.com:443". */
   readonly allowHosts?: readonly string[];

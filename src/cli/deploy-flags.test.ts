@@ -25,6 +25,17 @@ test.each([
 });
 
 test.each([
+  ["--deploy shop", undefined],
+  ["--sealed", { allowedHosts: [] }],
+  ["--deploy shop --allow-host db:5432", { allowedHosts: ["db:5432"] }],
+  ["--deploy shop --unsealed", null],
+])("the seal that %s asks for", (line, seal) => {
+  expect(read(line)?.seal).toEqual(seal);
+});
+
+test.each([
+  ["--unsealed --sealed", "--sealed contradicts --unsealed"],
+  ["--unsealed --allow-host db:5432", "--allow-host contradicts --unsealed"],
   ["--namespace shop", "--namespace only applies to a --deploy"],
   ["--deploy shop --deploy-timeout 5", "is not a duration with a unit"],
   ["--upgrade-from old", "needs a --deploy"],

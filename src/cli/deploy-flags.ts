@@ -60,13 +60,14 @@ export const DEPLOY_OPTIONS: readonly OptionHelp[] = [
     multiple: true,
     description: "kind: run this local image wherever the manifests name NAME, with any tag",
   },
-  { flag: "sealed", description: "kind: let pods reach nothing outside the cluster" },
   {
     flag: "allow-host",
     value: "HOST:PORT",
     multiple: true,
-    description: "an exception to --sealed",
+    description: "kind: let deployed pods reach this host outside the cluster",
   },
+  { flag: "unsealed", description: "kind: let deployed pods reach whatever this machine can" },
+  { flag: "sealed", description: "kind: seal the cluster even without --deploy" },
   {
     flag: "deploy-timeout",
     value: "DURATION",
@@ -75,7 +76,7 @@ export const DEPLOY_OPTIONS: readonly OptionHelp[] = [
   },
 ];
 
-const SEAL_FLAGS: readonly string[] = ["sealed", "allow-host"];
+const SEAL_FLAGS: readonly string[] = ["allow-host", "unsealed", "sealed"];
 
 /** The sections of a command's help that hold `DEPLOY_OPTIONS`. */
 export const DEPLOY_GROUPS = {
@@ -113,10 +114,7 @@ export const UPGRADE_OPTIONS: readonly OptionHelp[] = [
 const SOURCE_FLAGS: readonly string[] = ["values", "helm-set", "release", "namespace"];
 
 /** Parses the flags into a spec. Undefined if none of them is given. */
-export function deployFlags(
-  options: ParsedOptions,
-  { isSealed = options.on("sealed") } = {},
-): DeploySpec | undefined {
+export function deployFlags(options: ParsedOptions): DeploySpec | undefined {
   if (![...DEPLOY_FLAGS, ...UPGRADE_FLAGS].some(options.on)) return undefined;
   const stray = SOURCE_FLAGS.find(options.on);
   if (stray !== undefined && !options.on("deploy"))
@@ -134,7 +132,7 @@ export function deployFlags(
     ...(options.on("from-replace-image") && {
       replaceOldImages: readImageMap(options, "from-replace-image"),
     }),
-    ...readSeal(options, isSealed),
+    ...readSeal(options),
     withinMs: timeoutFlag(options.text("deploy-timeout")),
   };
 }
@@ -153,14 +151,15 @@ function readImageMap(options: ParsedOptions, flag: string): ImageMap {
   );
 }
 
-function readSeal(options: ParsedOptions, isSealed: boolean): Pick<DeploySpec, "seal"> {
+function readSeal(options: ParsedOptions): Pick<DeploySpec, "seal"> {
   const allowedHosts = options.list("allow-host");
   const bad = allowedHosts.find((each) => parseAllowedHost(each) === null);
   if (bad !== undefined)
     throw createError("USAGE", say`--allow-host "${bad}" is not ${ALLOWED_HOST_FORM}`);
-  if (isSealed) return { seal: { allowedHosts } };
-  if (allowedHosts.length === 0) return {};
-  throw createError("USAGE", say`--allow-host is an exception to a seal`, say`add --sealed`);
+  const sealing = ["allow-host", "sealed"].find(options.on);
+  if (!options.on("unsealed")) return sealing === undefined ? {} : { seal: { allowedHosts } };
+  if (sealing === undefined) return { seal: null };
+  throw createError("USAGE", say`--${sealing} contradicts --unsealed`, say`give only one of them`);
 }
 
 /** A setting belongs to the last `owner` flag before it, or else to the first. */

@@ -12,7 +12,10 @@ import { needs } from "../support/needs.ts";
 
 const [NODE, DNS] = [`${LAB_NAME}-control-plane`, `${LAB_NAME}-dns`];
 const { signal } = new AbortController();
-const kube = { get: async () => null, patch: async () => ({}) } as unknown as KubeClient;
+const kube = {
+  get: async () => ({ data: { "config.conf": "mode: iptables" } }),
+  patch: async () => ({}),
+} as unknown as KubeClient;
 /** Logs the first label of each query, and answers with an address for documentation. */
 const SERVER = `const socket = require("dgram").createSocket("udp4", (query, from) => {
   console.log(query.toString("latin1", 13, 13 + query[12]));

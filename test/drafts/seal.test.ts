@@ -134,7 +134,7 @@ describe(
         kubectl("delete", "jobs", "--all", "--cascade=foreground");
       };
       try {
-        const sealed = await up(cli, writeMigrations(cli, "sealed"), "--sealed");
+        const sealed = await up(cli, writeMigrations(cli, "sealed"));
         expect(sealed.code, sealed.stderr).toBe(3);
         expect(sealed.stderr).toMatch(
           new RegExp(`the seal blocked calls to.*${readAddress()}:5432`),
@@ -149,7 +149,6 @@ describe(
         const allowed = await up(
           cli,
           writeMigrations(cli, "allowed"),
-          "--sealed",
           "--allow-host",
           `${DATABASE}:5432`,
         );
@@ -160,19 +159,26 @@ describe(
           "allowed_host_name",
           "allowed_name",
         ]);
+        expect(await up(cli, writeMigrations(cli, "lifted"), "--unsealed")).toMatchObject({
+          code: 5,
+          stderr: expect.stringContaining("its seal can't be lifted"),
+        });
       } finally {
         await cli.run(["down", "--all", "--force"]);
       }
     });
 
-    test("arrives from an open cluster, which can't be sealed later", async () => {
+    test("arrives from an unsealed cluster, which remembers that and can't be sealed later", async () => {
       await using cli = tempCli();
       try {
         const file = writeMigrations(cli, "open", ["address", "host_address"]);
-        const open = await up(cli, file);
+        const open = await up(cli, file, "--unsealed");
         expect(open.code, open.stderr).toBe(0);
-        expect(open.stderr).toContain("add --sealed");
-        expect(listTables()).toEqual(expect.arrayContaining(["open_address", "open_host_address"]));
+        const again = await up(cli, writeMigrations(cli, "again", ["address"]));
+        expect(again.code, again.stderr).toBe(0);
+        expect(listTables()).toEqual(
+          expect.arrayContaining(["again_address", "open_address", "open_host_address"]),
+        );
         const refusal = { code: 5, stderr: expect.stringContaining("was created without a seal") };
         expect(await up(cli, file, "--sealed")).toMatchObject(refusal);
         const suite = cli.file("suite.yaml", SEALED_SUITE);

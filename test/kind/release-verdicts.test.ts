@@ -30,7 +30,7 @@ describe("a suite", needs((await whyNoKind()) ?? missingPrograms("helm", "kubect
     const suite = cli.file(
       "suite.yaml",
       `{ apiVersion: firedrill.dev/v2, kind: Suite, metadata: { name: s, title: S }, spec: {
-         set: { runCronJobs: true }, workloads: { ${workloads} }, playbooks: [application/upgrade] } }`,
+         workloads: { ${workloads} }, playbooks: [application/upgrade] } }`,
     );
     using witness = startWitness(cli, namespace, "web");
     const args = [...upgradeArgs(namespace, { part: "web", ...releases }).slice(0, -1), suite];

@@ -42,13 +42,16 @@ function checkOverrides(
   maker: TargetMaker | null,
 ): void {
   const { members, withKubernetes, config, image, deploy } = overrides;
+  const seal = deploy?.seal;
   const given = {
     members: members !== undefined,
     with: withKubernetes,
     config: config !== undefined,
     image: image !== undefined,
     deploy: deploy !== undefined && deploy.sources.length > 0,
-    sealed: deploy?.seal !== undefined,
+    "allow-host": (seal?.allowedHosts.length ?? 0) > 0,
+    unsealed: seal === null,
+    sealed: seal !== undefined,
     "replace-image": deploy?.replaceImages !== undefined,
     "load-image": deploy !== undefined,
   };

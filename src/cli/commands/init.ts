@@ -17,7 +17,7 @@ import { CONFIG_OPTION } from "../target-flags.ts";
 
 /** A drafted cluster is always sealed. */
 const APPLICATION_OPTIONS = DEPLOY_OPTIONS.filter(
-  ({ flag }) => flag !== "sealed" && flag !== "deploy-timeout",
+  ({ flag }) => !["unsealed", "sealed", "deploy-timeout"].includes(flag),
 );
 const EXERCISE_FLAGS = ["backups", "key", "unsigned"];
 

@@ -163,7 +163,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw createError(
       "USAGE",
       say`--${upgrade} only applies to firedrill run, which measures the upgrade`,
-      say`start the cluster without it, then: firedrill run --target kind:NAME --upgrade-from OLD --deploy NEW suites/application`,
+      say`start the cluster with --config application instead, then: firedrill run --target kind:NAME --upgrade-from OLD --deploy NEW suites/application`,
     );
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 0);

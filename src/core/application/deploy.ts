@@ -17,6 +17,14 @@ export interface DeploySource {
 /** Maps an image's name in the manifests to an image that the team built. */
 export type ImageMap = Readonly<Record<string, string>>;
 
+/** Pods of a sealed cluster reach nothing outside it but `allowedHosts`. */
+export interface Seal {
+  readonly allowedHosts: readonly string[];
+}
+
+/** Null means unsealed. Undefined means that no flag or setting chose, so the default applies. */
+export type SealChoice = Seal | null | undefined;
+
 export interface DeploySpec {
   /** Files or folders of manifests that replace what only the team's own clusters have. */
   readonly standIns?: readonly string[];
@@ -33,8 +41,7 @@ export interface DeploySpec {
   readonly replaceImages?: ImageMap;
   /** The same for `upgradeFrom`, which never gets the new release's images. */
   readonly replaceOldImages?: ImageMap;
-  /** Set if pods may reach nothing outside the cluster but `allowedHosts`. */
-  readonly seal?: { readonly allowedHosts: readonly string[] };
+  readonly seal?: SealChoice;
   /** Time without progress after which pods count as stuck; null uses the default. */
   readonly withinMs: number | null;
   /** The playbooks send requests to Services, so a deployment without one is a mistake. */
@@ -49,8 +56,9 @@ export const DEPLOY_FLAGS = [
   "namespace",
   "load-image",
   "replace-image",
-  "sealed",
   "allow-host",
+  "unsealed",
+  "sealed",
   "deploy-timeout",
 ] as const;
 
@@ -61,7 +69,7 @@ export const UPGRADE_FLAGS = [
   "from-replace-image",
 ] as const;
 
-const NOTHING_TO_DEPLOY: DeploySpec = { sources: [], images: [], withinMs: null };
+export const NOTHING_TO_DEPLOY: DeploySpec = { sources: [], images: [], withinMs: null };
 
 export function deploysAnything(spec: DeploySpec | undefined): spec is DeploySpec {
   if (spec === undefined) return false;
@@ -131,5 +139,5 @@ export interface Deployed {
   /** An upgrade or rollback did not finish, so parts of both releases may run. */
   readonly isPartial?: true;
   /** Set if the cluster is sealed. */
-  readonly seal?: DeploySpec["seal"];
+  readonly seal?: Seal;
 }

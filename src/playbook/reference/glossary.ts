@@ -72,7 +72,7 @@ const GLOSSARY: Readonly<Record<string, string>> = {
     "Your own repair steps, in a Markdown file. People or Firedrill follow them during a run.",
   runner: "The Firedrill process that runs a drill, or the machine that it runs on.",
   "safety net": "Firedrill's undo of a fault that a runbook did not repair in time.",
-  seal: "The packet filter that keeps a rebuilt copy of a cluster from reaching anything outside.",
+  seal: "The packet filter that keeps a deployed application, or a rebuilt copy of a cluster, from reaching anything outside.",
   sentinel:
     "A client that writes numbered keys to etcd during a run. A write counts as lost if etcd acknowledged it but no longer has it.",
   site: "One of the two targets in a failover. The writer accepts writes, and the standby replicates them.",

@@ -87,7 +87,8 @@ export const deployFields = {
       examples: [["./stand-ins"]],
     }),
   sealed: z.boolean().optional().meta({
-    description: "For kind targets: pods can reach nothing outside the cluster but allowHosts.",
+    description:
+      "For kind targets: with false, deployed pods can reach whatever this machine can. By default, they reach nothing outside the cluster but allowHosts.",
   }),
   allowHosts: z
     .array(
@@ -97,7 +98,8 @@ export const deployFields = {
     )
     .optional()
     .meta({
-      description: "For sealed kind targets: the hosts that pods may reach, each with its port.",
+      description:
+        "For kind targets: the hosts outside the cluster that pods may reach, each with its port.",
       examples: [["api.example.com:443"]],
     }),
   deployTimeout: duration().optional().meta({
@@ -111,15 +113,19 @@ type DeployFields = z.output<z.ZodObject<typeof deployFields>>;
 /** Turns the fields into a spec. Undefined if none of them is written. */
 export function toDeploySpec(fields: DeployFields): DeploySpec | undefined {
   const { deploy, upgradeFrom, loadImages, deployTimeout } = fields;
-  const { standIns, replaceImages, replaceOldImages, sealed, allowHosts = [] } = fields;
-  if ((deploy ?? loadImages ?? deployTimeout ?? standIns ?? replaceImages ?? sealed) === undefined)
+  const { standIns, replaceImages, replaceOldImages, sealed, allowHosts } = fields;
+  const isChosen = (sealed ?? allowHosts) !== undefined;
+  if (
+    !isChosen &&
+    (deploy ?? loadImages ?? deployTimeout ?? standIns ?? replaceImages) === undefined
+  )
     return undefined;
   const sources = toSources(fields);
   return {
     ...(standIns && { standIns }),
     ...(replaceImages && { replaceImages }),
     ...(replaceOldImages && { replaceOldImages }),
-    ...(sealed === true && { seal: { allowedHosts: allowHosts } }),
+    ...(isChosen && { seal: sealed === false ? null : { allowedHosts: allowHosts ?? [] } }),
     sources,
     ...(upgradeFrom && { upgradeFrom: completeOldSources(toOldSources(fields), sources) }),
     images: loadImages ?? [],
@@ -131,8 +137,8 @@ export function toDeploySpec(fields: DeployFields): DeploySpec | undefined {
 export function checkDeployFields(fields: DeployFields, context: z.RefinementCtx): void {
   const report = (field: keyof DeployFields, message: string): void =>
     context.addIssue({ code: "custom", path: [field], message });
-  if (fields.allowHosts !== undefined && fields.sealed !== true)
-    report("allowHosts", '"allowHosts" lists the exceptions to a seal; add "sealed: true"');
+  if (fields.allowHosts !== undefined && fields.sealed === false)
+    report("allowHosts", '"allowHosts" lists the exceptions to a seal; remove "sealed: false"');
   if (fields.replaceOldImages !== undefined && fields.upgradeFrom === undefined)
     report("replaceOldImages", '"replaceOldImages" is for an old release; add "upgradeFrom"');
   checkUpgradeFrom(fields, context);

@@ -3,6 +3,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { openKube } from "../../clients/kube/client.ts";
+import type { SealChoice } from "../../core/application/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { PAUSE_IMAGE } from "../../core/kube/canary/canaries.ts";
 import { docker } from "../../nodes/access/docker/command.ts";
@@ -18,6 +19,7 @@ import { readPauseImage } from "../cluster/inspect/facts.ts";
 import { kindContainers } from "./cluster.ts";
 import { configText } from "./config.ts";
 import { networkToInstall } from "./config-check.ts";
+import { writeSeal } from "./deployed.ts";
 import { addEtcdDisks, ETCD_DISK_LABEL } from "./etcd-disk.ts";
 import { explainCreateFailure, kind } from "./kind-command.ts";
 import { markDisposable, markerObject } from "./marker.ts";
@@ -46,7 +48,7 @@ export interface CreateKindOptions {
   readonly programs?: readonly NeededProgram[];
   readonly relay?: RelayMode;
   /** Set if a deployment follows, which then waits for the nodes. */
-  readonly deployment?: { readonly hasApplication: boolean } | undefined;
+  readonly deployment?: { readonly hasApplication: boolean; readonly seal: SealChoice } | undefined;
   /** Called once the nodes' containers have started. */
   readonly onNodesStarted?: () => void;
   /** Called once the nodes can take images, while kind still sets Kubernetes up. */
@@ -111,6 +113,8 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   const startedMs = monoMs();
   mkdirSync(kindDir(home, name), { recursive: true, mode: 0o700 });
   writeRecord(home, record);
+  // This also replaces the choice of an earlier cluster of that name, which kind itself deleted.
+  writeSeal(home, name, deployment?.seal);
   // kind only reads UTF-8, and the user's file may have another encoding.
   const configFile = join(kindDir(home, name), "config.yaml");
   writeFileAtomic(configFile, config);

@@ -1,7 +1,7 @@
 // The record of what was deployed to a kind cluster.
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Deployed } from "../../core/application/deploy.ts";
+import type { Deployed, SealChoice } from "../../core/application/deploy.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { ownField, parseJson } from "../../util/json.ts";
 import { kindDir } from "./record.ts";
@@ -30,12 +30,13 @@ function sealFile(home: string, name: string): string {
   return join(kindDir(home, name), "seal.json");
 }
 
-/** Reads the cluster's seal, which outlasts the record of a deployment that failed. */
-export function readSeal(home: string, name: string): Deployed["seal"] {
+/** Reads the cluster's choice of a seal, which outlasts the record of a deployment that failed. */
+export function readSeal(home: string, name: string): SealChoice {
   const file = sealFile(home, name);
-  return existsSync(file) ? (parseJson(readFileSync(file, "utf8")) as Deployed["seal"]) : undefined;
+  return existsSync(file) ? (parseJson(readFileSync(file, "utf8")) as SealChoice) : undefined;
 }
 
-export function writeSeal(home: string, name: string, seal: Deployed["seal"]): void {
+export function writeSeal(home: string, name: string, seal: SealChoice): void {
+  if (seal === undefined) return rmSync(sealFile(home, name), { force: true });
   writeFileAtomic(sealFile(home, name), `${JSON.stringify(seal)}\n`);
 }

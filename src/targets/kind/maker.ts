@@ -4,6 +4,7 @@ import {
   DEPLOY_FLAGS,
   type DeploySpec,
   deploysAnything,
+  NOTHING_TO_DEPLOY,
   overrideDeploy,
 } from "../../core/application/deploy.ts";
 import { missingFeature } from "../../core/missing-feature.ts";
@@ -170,8 +171,13 @@ async function makeKind(
     relay: relayMode(env),
     onProgress,
   };
-  if (deploysAnything(spec.deploy))
-    return (await loadDeployer()).createAndDeploy(options, spec.deploy, cwd, signal);
+  // This layout is kept for later deployments, and only a new cluster can get a seal.
+  const wanted =
+    config === "application" && !throwAway
+      ? overrideDeploy({ ...NOTHING_TO_DEPLOY, seal: { allowedHosts: [] } }, spec.deploy)
+      : spec.deploy;
+  if (deploysAnything(wanted))
+    return (await loadDeployer()).createAndDeploy(options, wanted, cwd, signal);
   await checkKind(options, false, signal);
   await createKind(options, signal);
   return null;

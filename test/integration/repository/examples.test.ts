@@ -94,6 +94,23 @@ test.each([
   expect(Object.keys((spec ?? action).inputs)).toEqual(expect.arrayContaining(given));
 });
 
+test("the Action and the template export a cluster's logs only on request", () => {
+  const action = parseYaml(readText("action.yml")) as {
+    inputs: Record<string, { default?: string }>;
+    runs: { steps: readonly { if?: string }[] };
+  };
+  const steps = action.runs.steps.filter((step) => JSON.stringify(step).includes("firedrill-logs"));
+  const onRequest = expect.stringContaining("&& inputs.cluster-logs == 'true'");
+  expect(steps.map((step) => step.if)).toEqual([onRequest, onRequest]);
+  expect(action.inputs["cluster-logs"]?.default).toBe("false");
+
+  const [header = "", job] = readText("templates/firedrill.yml").split("\n---\n");
+  expect(parseYaml(header)).toHaveProperty("spec.inputs.cluster-logs.default", false);
+  expect(job?.match(/.*\n.*kind export logs/g)).toEqual([
+    expect.stringContaining('&& [ "$[[ inputs.cluster-logs ]]" = true ]; then'),
+  ]);
+});
+
 test.each(["weekly", "quarterly"])("suites/%s runs on one kind cluster in CI", async (suite) => {
   const options = await parseCommandLine(["run", "--target", "kind", "--config", "ha"]);
   const places = { cwd: root, stdin: async () => new Uint8Array() };

@@ -3,7 +3,7 @@
 import type { Group, TargetSession } from "../../../app/run/application-runner.ts";
 import { createTargetHost } from "../../../app/target/open-target.ts";
 import { requireNoRun } from "../../../app/target/require-no-run.ts";
-import { deploysAnything } from "../../../core/application/deploy.ts";
+import { deploysAnything, type SealChoice } from "../../../core/application/deploy.ts";
 import type { Playbook, TargetSpec } from "../../../core/playbook.ts";
 import { SERVICE_PROBE } from "../../../core/records/customers.ts";
 import type { DeployedReleases } from "../../../core/target/releases.ts";
@@ -39,6 +39,14 @@ function withServiceNeed(
     : spec;
 }
 
+/** Finds the playbooks' choice of a seal, which holds on a named cluster too. All must agree on none. */
+function findWrittenSeal(playbooks: readonly Playbook[]): SealChoice {
+  const choices = playbooks.map(({ target }) =>
+    target?.type === "kind" ? target.deploy?.seal : undefined,
+  );
+  return choices.every((each) => each === null) ? choices[0] : (choices.find(Boolean) ?? undefined);
+}
+
 /** Deploys the command line's sources to a named target, which replaces the playbooks' own. */
 async function deployToNamed(
   target: TargetName,
@@ -49,11 +57,7 @@ async function deployToNamed(
     requireNoRun(io, target);
     const host = createTargetHost(io, onProgress);
     const { maker } = requireType(target);
-    // A team that sealed its suite must not get an open cluster by naming one.
-    const [seal] = playbooks.flatMap((each) =>
-      each.target?.type === "kind" ? (each.target.deploy?.seal ?? []) : [],
-    );
-    const spec = { ...(seal && { seal }), ...deploy };
+    const spec = { seal: findWrittenSeal(playbooks), ...deploy };
     return (await maker?.deploy?.(host, target.name, spec, io.interrupted)) ?? null;
   }
   if (playbooks.some((each) => each.target?.type === "kind" && deploysAnything(each.target.deploy)))

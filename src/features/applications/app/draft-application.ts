@@ -177,7 +177,6 @@ function listOpenProblems(
     kindConfig,
     images: [],
     isUpgrade: false,
-    isSealed: true,
   };
   const missing = findMissing([...drafted, ...sources], surroundings).filter(
     ({ isCertain }) => isCertain,

@@ -14,7 +14,7 @@ export async function initApplication(
   options: ParsedOptions,
   io: Io,
 ): Promise<number | null> {
-  const spec = deployFlags(options, { isSealed: true });
+  const spec = deployFlags(options);
   if (spec === undefined) return null;
   if (spec.sources.length === 0)
     throw usage(help, say`add --deploy PATH with your chart or manifests`);

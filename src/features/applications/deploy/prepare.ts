@@ -108,7 +108,6 @@ export async function prepareSources(
     ...standIns.map(({ written }) => toStandIn(written)),
     ...rendered.map(({ edited }) => edited),
   ];
-  const isSealed = spec.seal !== undefined;
   const isComplete = isNewCluster && sources.every(({ documents }) => documents.length > 0);
   const isUpgrade = (spec.upgradeFrom?.length ?? 0) > 0;
   const missing = findMissing(sources, {
@@ -116,7 +115,6 @@ export async function prepareSources(
     kindConfig,
     images: spec.images,
     isUpgrade,
-    isSealed,
   });
   const problems = [
     ...sources.flatMap((source) => source.problems),
@@ -124,7 +122,7 @@ export async function prepareSources(
       rendered.slice(shared.count).map(({ written }) => written),
       own,
     ),
-    ...checkStandIns(sources, isSealed),
+    ...checkStandIns(sources, Boolean(spec.seal)),
     ...sources.flatMap((source) => checkPullPolicies(source, spec.images)),
     ...missing.filter(({ isCertain }) => isCertain),
     ...(isComplete && spec.needsService === true

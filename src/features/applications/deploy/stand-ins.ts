@@ -129,7 +129,7 @@ export function checkStandIns(
       ? []
       : {
           what: say`pods would reach the real ${host}, because its stand-in works only in a sealed cluster`,
-          advice: say`set "sealed: true"`,
+          advice: say`use a sealed cluster: leave out --unsealed and "sealed: false"`,
         };
   });
   return [...hidden, ...hosts];

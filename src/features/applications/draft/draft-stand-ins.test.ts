@@ -50,7 +50,6 @@ function draft(objects: readonly object[], repository: Partial<Repository> = {})
     kindConfig: "",
     images: [],
     isUpgrade: false,
-    isSealed: true,
   });
   return {
     text,

@@ -3,7 +3,6 @@
 import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { listEntries, listPods } from "../deploy/missing/manifests.ts";
-import { listOutsideHosts } from "../deploy/missing/outside-hosts.ts";
 import type { SetUpProblem } from "../deploy/problems.ts";
 import type { Rendered } from "../deploy/render.ts";
 import { isOnlyForTests } from "../deploy/test-hooks.ts";
@@ -12,6 +11,7 @@ import { listDatabaseSettings } from "./database-settings.ts";
 import { draftDatabases } from "./databases.ts";
 import { draftKinds } from "./kinds.ts";
 import { draftObjects, listOpenGaps } from "./objects.ts";
+import { listOutsideHosts } from "./outside-hosts.ts";
 import { type DraftPart, writeComment, writeObjects } from "./part.ts";
 import type { Repository } from "./repository.ts";
 import { draftStorage } from "./storage.ts";

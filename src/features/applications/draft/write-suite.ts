@@ -33,7 +33,7 @@ export function writeSuite(plan: SuitePlan): string {
     writeComment(
       "Pods reach nothing outside the cluster. List exceptions in allowHosts, as HOST:PORT.",
     ),
-    toYaml({ sealed: true, ...(allowHosts.length > 0 && { allowHosts }) }),
+    allowHosts.length > 0 ? toYaml({ allowHosts }) : "# allowHosts: []\n",
     toYaml({
       ...(plan.hasStandIns && { standIns: ["stand-ins"] }),
       deploy: sources.map(describeSource),

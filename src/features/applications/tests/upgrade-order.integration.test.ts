@@ -258,6 +258,29 @@ test("the Action and the library pass on the old release, and results name what 
   expect(result).toMatchObject({ ok: false, outcome: "failed", notRun });
 });
 
+test.each([
+  [{}, {}, undefined],
+  [{ "allow-host": "a:1\nb:2" }, { allowHosts: ["a:1", "b:2"] }, { allowedHosts: ["a:1", "b:2"] }],
+  [{ unsealed: "true" }, { sealed: false }, null],
+])(
+  "the Action with %j and the library with %j ask for the same seal",
+  async (inputs, own, seal) => {
+    const playbook = "application/pod-crash";
+    const readSeal = () => {
+      const spec = vi.mocked(useTarget).mock.lastCall?.[2];
+      return spec?.type === "kind" && spec.deploy !== undefined
+        ? spec.deploy.seal
+        : "no deployment";
+    };
+    const usual = { playbooks: playbook, target: "kind", reports: "reports", deploy: "new" };
+    await run(runAction({ ...usual, unsealed: "false", ...inputs }));
+    expect(readSeal()).toEqual(seal);
+    vi.mocked(useTarget).mockClear();
+    await calls.run(captureIo(cwd).io, { playbook, deploy: ["new"], ...own });
+    expect(readSeal()).toEqual(seal);
+  },
+);
+
 test("a drill that runs once for each node counts once, and each run's result follows it", async () => {
   vi.mocked(splitByNode).mockImplementationOnce(async (playbook) => [playbook, playbook]);
   const { out, runs } = await run("application/worker-drain application/pod-crash");

@@ -192,12 +192,6 @@ test.each([
   ["a name", [object("Service", "$NAME")], /^refused: .* the name or namespace of Service/],
   ["a variable", [withVariable("A", "__TOP_SECRET__")], /^warning: .* in the variable A$/],
   [
-    "a host",
-    [withVariable("DB_URL", "postgres://u:p@ss.word/x@db.example.com:5432/a")],
-    /^warning: .*cluster: db.example.com$/,
-  ],
-  ["a bare host", [withVariable("DB_HOST", "10.1.2.3")], /^warning: .*: 10.1.2.3$/],
-  [
     "a hook's kind that a Job may define",
     [{ ...WIDGET, metadata: { name: "w", ...EARLY } }, role("customresourcedefinitions")],
     /^warning:/,
@@ -282,17 +276,6 @@ test.each([
     "an API that is removed later",
     [object("FlowSchema", "f", {}, "flowcontrol.apiserver.k8s.io/v1beta3")],
   ],
-  [
-    "a Service's names",
-    [
-      withVariable("A_URL", "http://db.shop:80"),
-      withVariable("DB_HOST", "db.other.svc"),
-      object("Service", "db"),
-    ],
-  ],
-  ["a host in a secret's variable", [withVariable("API_TOKEN", "https://abc.def")]],
-  ["a login before a host's variable", [withVariable("A", "https://tok.abc:x@$(HOST)/r")]],
-  ["a password in a query", [withVariable("A", "jdbc:postgresql://db/app?password=a@2.tail")]],
   ["a hook that helm doesn't wait for", [needsDb({ metadata: EARLY }), DB]],
   [
     "a volume that a claim template replaces",

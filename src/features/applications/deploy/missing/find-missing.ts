@@ -3,7 +3,6 @@ import { findRemovedApis, findUndefinedKinds } from "./kinds.ts";
 import { listEntries, listPods, type Missing, type Sources } from "./manifests.ts";
 import { findMissingLabels } from "./node-labels.ts";
 import { findMissingObjects } from "./objects.ts";
-import { findOutsideHosts } from "./outside-hosts.ts";
 import { findPlaceholders } from "./placeholders.ts";
 import { findMissingStorage } from "./storage.ts";
 
@@ -15,19 +14,17 @@ export interface Surroundings {
   readonly images: readonly string[];
   /** An upgrade installs these sources. What they lack is the drill's finding, or the old release has it. */
   readonly isUpgrade: boolean;
-  readonly isSealed?: boolean;
 }
 
 export function findMissing(
   sources: Sources,
-  { kubeVersion, kindConfig, images, isUpgrade, isSealed = false }: Surroundings,
+  { kubeVersion, kindConfig, images, isUpgrade }: Surroundings,
 ): readonly Missing[] {
   const entries = listEntries(sources);
   const pods = listPods(entries);
   const inFiles = [
     ...findPlaceholders(sources, entries, pods, images),
     ...findRemovedApis(entries, kubeVersion),
-    ...(isSealed ? [] : findOutsideHosts(entries, pods)),
   ].map(warnIf(isUpgrade));
   if (kindConfig === null) return inFiles;
   // A source that didn't render may hold anything.

@@ -19,7 +19,7 @@ const MAX_KEYS = 30;
 const KINDS: Readonly<Record<ReferredKind, { resource: string; advice: Text }>> = {
   Secret: {
     resource: "secrets",
-    advice: say`write Secrets with test values, and deploy their file first; "firedrill init --deploy" drafts them. Never copy a real login: without --sealed, these pods can reach whatever this machine can`,
+    advice: say`write Secrets with test values, and deploy their file first; "firedrill init --deploy" drafts them`,
   },
   ConfigMap: {
     resource: "configmaps",

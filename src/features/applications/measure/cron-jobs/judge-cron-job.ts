@@ -48,7 +48,7 @@ function describeSkip({ cronJob, skipped }: CronJobChanged): Result {
     case "not-allowed":
       return row(
         say`CronJob not run; needs --set runCronJobs=true`,
-        say`CronJob ${cronJob} was not run, because it could reach real systems from a cluster that is not sealed. To run it, add --sealed or --set runCronJobs=true.`,
+        say`CronJob ${cronJob} was not run, because it could reach real systems from a cluster that is not sealed. To run it, use a sealed cluster or add --set runCronJobs=true.`,
       );
     case "not-in-place":
       return row(

@@ -45,6 +45,7 @@ import { loadImages, markUnused } from "./images.ts";
 import { mergeRecords, sourceKey } from "./merge-records.ts";
 import { type Deployment, prepare } from "./prepare.ts";
 import { openReleases } from "./releases.ts";
+import { chooseKeptSeal, chooseSeal } from "./seal/choose.ts";
 import { awaitSealedDns, listBlocked, prepareNodes, sealCluster } from "./seal/seal.ts";
 
 const NODES_READY_MS = 600_000;
@@ -80,7 +81,11 @@ export async function createAndDeploy(
   await checkKind({ ...options, programs }, spec.sources.length > 0, signal);
   const kubeVersion = /:v(\d+\.\d+\.\d+)/.exec(image ?? "")?.[1] ?? null;
   const kindConfig = configText(options.configFile);
-  const deployment = await prepare(spec, { cwd, kubeVersion, kindConfig, onProgress }, signal);
+  const deployment = await prepare(
+    { ...spec, seal: chooseSeal(spec) },
+    { cwd, kubeVersion, kindConfig, onProgress },
+    signal,
+  );
   const hasImages = await createWithImages(options, deployment, signal);
   try {
     const hasNetwork = !bringsOwnNetwork(options.configFile);
@@ -107,7 +112,7 @@ async function createWithImages(
   let loading: Promise<boolean | null> = Promise.resolve(false);
   const onNodesStarted = (): void => {
     // The seal's proof refuses a node on which this has failed.
-    if (deployment.seal !== undefined) preparing = bestEffort(prepareNodes(options.name, within));
+    if (deployment.seal) preparing = bestEffort(prepareNodes(options.name, within));
   };
   const onNodesUp = (): void => {
     loading = orUnknown(preparing.then(() => loadAllImages(deployment, options, within)));
@@ -118,7 +123,7 @@ async function createWithImages(
         ...options,
         onNodesStarted,
         onNodesUp,
-        deployment: { hasApplication: hasApplication(deployment.sources) },
+        deployment: { hasApplication: hasApplication(deployment.sources), seal: deployment.seal },
       },
       signal,
     );
@@ -173,19 +178,13 @@ export async function deployToExisting(
       say`use a disposable cluster: --target kind`,
     );
   await requirePrograms(listNeededPrograms(spec, cwd));
-  // A seal is never lifted.
-  const seal = spec.seal ?? readSeal(home, name);
-  if (seal !== undefined && readSeal(home, name) === undefined)
-    throw createError(
-      "GUARD_REFUSED",
-      say`kind cluster "${name}" was created without a seal, and can't get one later`,
-      say`delete it, and create it with --sealed: firedrill down kind:${name}`,
-    );
+  const seal = chooseKeptSeal(spec, readSeal(home, name), name);
   const deployment = await prepare(
-    { ...spec, ...(seal && { seal }) },
+    { ...spec, seal },
     { cwd, kubeVersion: null, kindConfig: null, onProgress },
     signal,
   );
+  writeSeal(home, name, seal);
   const destination = { home, name, relay: relayMode(env), hasNetwork: false, onProgress };
   return await deploy(deployment, destination, signal);
 }
@@ -211,8 +210,7 @@ async function deploy(
   if (hasImages !== true) await loadAllImages(deployment, destination, signal);
   // Deleting a namespace for its probing pod would cost every run six seconds.
   await createObject(kube, PROBES, signal);
-  if (seal !== undefined) {
-    writeSeal(home, name, seal);
+  if (seal) {
     await sealCluster(kube, { containers, ...seal, redirects: listRedirects(sources) }, signal);
     onProgress(say`sealed the cluster: calls from pods to a listener outside it did not arrive`);
   }
@@ -226,11 +224,11 @@ async function deploy(
     await untilNodesReady(kube, nodes.length, POLL_MS, budget.signal, () => undefined);
   }
   await keepDnsOnControlPlane(kube, controlPlanes, signal);
-  if (seal !== undefined) await awaitSealedDns(kube, signal);
+  if (seal) await awaitSealedDns(kube, signal);
   const isOldRelease = next.length > 0;
   const before = await readGenerations(kube, signal);
   const context = { kube, kubeconfig, withinMs, isOldRelease, onProgress };
-  const findCauses = seal && (() => explainBlocked(kube, name, signal));
+  const findCauses = seal ? () => explainBlocked(kube, name, signal) : undefined;
   const install = () => deploySources(sources, { ...context, findCauses }, signal);
   const deployed = await whileAdmitting(kube, install, signal);
   const loaded = markUnused(images, deployed.images, [...sources, ...next]);
@@ -265,7 +263,7 @@ async function explainBlocked(
   return [
     {
       what: say`the seal blocked calls to ${abbreviateList(blocked, 10)}`,
-      advice: say`if the application needs one of them to start, give it a stand-in; list it in allowHosts only if a pull request may safely change it`,
+      advice: say`if the application needs one of them to start, give it a stand-in; allow it (--allow-host HOST:PORT, or allowHosts) only if a pull request may safely change it`,
     },
   ];
 }

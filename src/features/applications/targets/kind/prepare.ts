@@ -73,7 +73,7 @@ export async function prepare(
   ]);
   const next = old === null ? [] : wanted.sources.slice(-upgraded);
   const { withinMs, seal } = spec;
-  return { sources, next, images, controlPlaneImages, withinMs, ...(seal && { seal }) };
+  return { sources, next, images, controlPlaneImages, withinMs, seal };
 }
 
 function toBuildNames(map: ImageMap | undefined, images: readonly LocalImage[]): ImageMap {

@@ -39,11 +39,11 @@ test("a lookup must match the whole name, up to its end", () => {
 });
 
 test("CoreDNS answers for allowed hosts and stand-ins, and forwards nothing", () => {
-  const text = writeCorefile(
-    "k8s.test",
-    [API, { ...API, port: 80 }],
-    new Map([["db.acme.test", "db.shop"]]),
-  );
+  const text = writeCorefile("k8s.test", {
+    hosts: [API, { ...API, port: 80 }],
+    redirects: new Map([["db.acme.test", "db.shop"]]),
+    searchDomains: [""],
+  });
   expect(text.match(/^\S.*(?= \{)/gm)).toEqual([
     "k8s.test:53 in-addr.arpa:53 ip6.arpa:53",
     "api.acme.test:53",
@@ -52,6 +52,33 @@ test("CoreDNS answers for allowed hosts and stand-ins, and forwards nothing", ()
   ]);
   expect(text).toContain("CNAME db.shop.svc.k8s.test.");
   expect(text).not.toContain("forward");
+});
+
+test("a search for a name that CoreDNS answers is not logged as a blocked call", () => {
+  const text = writeCorefile("k8s.test", {
+    hosts: [API],
+    redirects: new Map([["db.corp.test", "db.shop"]]),
+    searchDomains: ["Cloud.test.", "corp.test", "corp.test", ".", "svc.k8s.test"],
+  });
+  const denied = text.match(/^\S+(?=:53 \{\n {2}template ANY ANY \{\n {4}rcode NXDOMAIN)/gm);
+  expect(denied).toEqual([
+    ...["k8s.test", "api.acme.test", "db.corp.test"].flatMap((name) => [
+      `${name}.cloud.test`,
+      `${name}.corp.test`,
+    ]),
+    "db.cloud.test",
+  ]);
+});
+
+test("a stand-in above a search domain does not answer every search", () => {
+  const text = writeCorefile("k8s.test", {
+    hosts: [],
+    redirects: new Map([["acme.test", "site.shop"]]),
+    searchDomains: ["corp.acme.test"],
+  });
+  expect(text).toContain(
+    '\nacme.test:53 {\n  template ANY ANY {\n    match "[.]corp[.]acme[.]test[.]$"\n    fallthrough\n    rcode NXDOMAIN',
+  );
 });
 
 test("a blocked name is listed once, without the machine's search domains", () => {

@@ -1,11 +1,19 @@
 // Writes the exceptions to a cluster's seal, for the nodes' packet filter and for CoreDNS.
 
 import { isIPv4 } from "node:net";
-import type { AllowedHost } from "../../../../../core/application/allowed-host.ts";
+import { type AllowedHost, isHostName } from "../../../../../core/application/allowed-host.ts";
 import type { Service } from "../../../../../core/kube/objects.ts";
 
 export interface ResolvedHost extends AllowedHost {
   readonly addresses: readonly string[];
+}
+
+export interface DnsNames {
+  readonly hosts: readonly ResolvedHost[];
+  /** From an outside host to the Service of its stand-in. */
+  readonly redirects: ReadonlyMap<string, string>;
+  /** Pods inherit these from the machine, and try most names with each of them first. */
+  readonly searchDomains: readonly string[];
 }
 
 /** The UDP and DNS headers come before a query's name. */
@@ -45,26 +53,41 @@ export function writeLookupRules(names: readonly string[]): string {
 
 /**
  * Writes a configuration of CoreDNS that forwards nothing. It answers for the cluster, for listed
- * hosts and for stand-ins, and logs every other name. `redirects` lead from a host to a Service.
+ * hosts and for stand-ins, and logs every other name.
  */
 export function writeCorefile(
   domain: string,
-  hosts: readonly ResolvedHost[],
-  redirects: ReadonlyMap<string, string>,
+  { hosts, redirects, searchDomains }: DnsNames,
 ): string {
+  const searched = searchDomains
+    .map((each) => each.toLowerCase().replace(/\.$/, ""))
+    .filter((each) => isHostName(each) && !isWithin(each, domain));
+  // A host's zone takes the names below it too, which must not include those of a search.
+  const openZone = (host: string): readonly string[] => [
+    `${host}:53 {`,
+    ...searched
+      .filter((each) => isWithin(each, host))
+      .flatMap((each) => deny(`match "[.]${each.replaceAll(".", "[.]")}[.]$"`, "fallthrough")),
+  ];
   const named = hosts.filter(({ host }) => !isIPv4(host) && !redirects.has(host));
   const listed = [...Map.groupBy(named, ({ host }) => host)].map(([host, [first]]) => [
-    `${host}:53 {`,
+    ...openZone(host),
     "  hosts /dev/null {",
     ...(first?.addresses ?? []).map((address) => `    ${address} ${host}`),
     "  }",
     "}",
   ]);
   const redirected = [...redirects].map(([host, service]) => [
-    `${host}:53 {`,
+    ...openZone(host),
     "  template IN ANY {",
     `    answer "{{ .Name }} 30 IN CNAME ${service}.svc.${domain}."`,
     "  }",
+    "}",
+  ]);
+  const answered = [domain, ...named.map(({ host }) => host), ...redirects.keys()];
+  const unlogged = listSearchedNames(answered, searched).map((name) => [
+    `${name}:53 {`,
+    ...deny(),
     "}",
   ]);
   return [
@@ -82,14 +105,42 @@ export function writeCorefile(
     "}",
     ...listed.flat(),
     ...redirected.flat(),
+    ...unlogged.flat(),
     ".:53 {",
     '  log . "blocked {name}"',
-    "  template ANY ANY {",
-    "    rcode NXDOMAIN",
-    "  }",
+    ...deny(),
     "}",
     "",
   ].join("\n");
+}
+
+function deny(...settings: readonly string[]): readonly string[] {
+  return [
+    "  template ANY ANY {",
+    ...[...settings, "rcode NXDOMAIN"].map((each) => `    ${each}`),
+    "  }",
+  ];
+}
+
+function isWithin(name: string, zone: string): boolean {
+  return `.${name}`.endsWith(`.${zone}`);
+}
+
+/**
+ * Lists the names that a resolver tries on its way to an answered one, and that are no blocked calls.
+ * A pod may also call a host of a search domain by its short name.
+ */
+function listSearchedNames(
+  answered: readonly string[],
+  searched: readonly string[],
+): readonly string[] {
+  const short = answered.flatMap((name) =>
+    searched.flatMap((each) => (name.endsWith(`.${each}`) ? name.slice(0, -each.length - 1) : [])),
+  );
+  const tried = [...answered, ...short].flatMap((name) =>
+    searched.map((each) => `${name}.${each}`),
+  );
+  return [...new Set(tried)].filter((name) => isHostName(name) && !answered.includes(name));
 }
 
 /**

@@ -109,6 +109,8 @@ as_containerd() { setpriv --regid __GROUP__ --clear-groups "$@"; }
 
 print_addresses() { as_containerd getent ahostsv4 "$1" | awk '$2 == "STREAM" { print $1 }'; }
 
+print_search_domains() { awk '$1 == "search" { for (i = 2; i <= NF; i++) print $i }' /etc/resolv.conf; }
+
 # Calls the listener at address $1 by TCP and UDP, and looks up its name $2. It does that from the
 # node's network and from one like a pod's. Each call sends the word $3, and each lookup prints it.
 call_listener() {

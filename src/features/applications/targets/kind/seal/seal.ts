@@ -5,7 +5,7 @@ import {
   type AllowedHost,
   parseAllowedHost,
 } from "../../../../../core/application/allowed-host.ts";
-import { createError, type FiredrillError } from "../../../../../core/errors.ts";
+import { createError, errorSummary, type FiredrillError } from "../../../../../core/errors.ts";
 import type { KubeClient } from "../../../../../core/kube/client.ts";
 import type { KubeObject, Pod, Service, Workload } from "../../../../../core/kube/objects.ts";
 import { isPodRunning } from "../../../../../core/kube/pod-status.ts";
@@ -22,6 +22,7 @@ import { isLog } from "../../../deploy/is-log.ts";
 import { setUpError } from "../../../deploy/problems.ts";
 import { type Listener, startListener } from "./listener.ts";
 import {
+  type DnsNames,
   isOutsideName,
   isServiceName,
   type ResolvedHost,
@@ -36,12 +37,14 @@ const FUNCTIONS = readScript(import.meta.url, "seal.sh", {
   FOLDER: "/var/lib/firedrill-seal",
   GROUP: 63_517,
 });
-const DNS = { namespace: "kube-system" };
-const DNS_PODS = { ...DNS, labelSelector: "k8s-app=kube-dns" };
+const SYSTEM = { namespace: "kube-system" };
+const DNS_PODS = { ...SYSTEM, labelSelector: "k8s-app=kube-dns" };
 const COREFILE_DIGEST = "firedrill.dev/corefile";
 const DNS_ROLLOUT_MS = 180_000;
 const MAX_LOG_LINES = 20_000;
 const WAYS = ["tcp", "udp", "dns"];
+
+type ConfigMap = KubeObject & { readonly data?: Readonly<Record<string, string>> };
 
 export interface SealRequest {
   readonly containers: readonly KindContainer[];
@@ -70,6 +73,7 @@ export async function sealCluster(
   const nodes = containers.filter(({ role }) => role !== "load-balancer");
   const [first] = nodes;
   if (first === undefined) throw unproved(say`the cluster has no node`);
+  await requireKnownProxy(kube, signal);
   const hosts = await resolveHosts(
     first,
     allowedHosts.flatMap((each) => parseAllowedHost(each) ?? []),
@@ -84,7 +88,10 @@ export async function sealCluster(
       signal,
     );
   };
-  await using listener = await startListener(first, signal);
+  await using listener = await startListener(first, signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    throw unproved(say`${errorSummary(error)}`);
+  });
   const own = { host: listener.name, port: listener.port, addresses: [listener.address] };
   await Promise.all(
     nodes.map(async (node) => {
@@ -96,7 +103,22 @@ export async function sealCluster(
       await call(node, ["forget_blocked", "blocked"], signal);
     }),
   );
-  await sealDns(kube, hosts, redirects, signal);
+  const searchDomains = (await call(first, ["print_search_domains"], signal)).split("\n");
+  await sealDns(kube, { hosts, redirects, searchDomains }, signal);
+}
+
+/**
+ * Refuses what the proof can't cover. In nftables mode, some releases of kube-proxy crash on other
+ * programs' sets, and a plugin that replaces kube-proxy may send packets around the filter.
+ */
+async function requireKnownProxy(kube: KubeClient, signal: AbortSignal): Promise<void> {
+  const settings = await retryRead(
+    () => kube.get<ConfigMap>("configmaps", "kube-proxy", SYSTEM, signal),
+    signal,
+  );
+  const text = settings?.data?.["config.conf"];
+  if (text === undefined) throw unproved(say`the cluster has no kube-proxy`);
+  if (/^mode: "?nftables/m.test(text)) throw unproved(say`kube-proxy is in nftables mode`);
 }
 
 /** Calls the listener from the node's network, a pod's and as containerd. Only `callers` may get through. */
@@ -135,7 +157,7 @@ function unproved(why: Message): FiredrillError {
   return createError(
     "GUARD_REFUSED",
     say`the seal could not be proved, so nothing was deployed: ${why}`,
-    say`see "The seal" in docs/reference/deploying.md`,
+    say`see "The seal" in docs/reference/deploying.md, or create the cluster with --unsealed, which lets its pods reach whatever this machine can`,
   );
 }
 
@@ -164,22 +186,17 @@ async function resolveHosts(
 }
 
 /** Makes CoreDNS answer at once, and log the names that the filter would block anyway. */
-async function sealDns(
-  kube: KubeClient,
-  hosts: readonly ResolvedHost[],
-  redirects: ReadonlyMap<string, string>,
-  signal: AbortSignal,
-): Promise<void> {
-  type ConfigMap = KubeObject & { readonly data?: { readonly Corefile?: string } };
+async function sealDns(kube: KubeClient, names: DnsNames, signal: AbortSignal): Promise<void> {
   const settings = await retryRead(
-    () => kube.get<ConfigMap>("configmaps", "coredns", DNS, signal),
+    () => kube.get<ConfigMap>("configmaps", "coredns", SYSTEM, signal),
     signal,
   );
-  const domain = /\bkubernetes (\S+)/.exec(settings?.data?.Corefile ?? "")?.[1] ?? "cluster.local";
-  const text = writeCorefile(domain, hosts, redirects);
-  await kube.patch("configmaps", "coredns", { data: { Corefile: text } }, DNS, signal);
+  const domain =
+    /\bkubernetes (\S+)/.exec(settings?.data?.["Corefile"] ?? "")?.[1] ?? "cluster.local";
+  const text = writeCorefile(domain, names);
+  await kube.patch("configmaps", "coredns", { data: { Corefile: text } }, SYSTEM, signal);
   const template = { metadata: { annotations: { [COREFILE_DIGEST]: sha256(text) } } };
-  await kube.patch("deployments", "coredns", { spec: { template } }, DNS, signal);
+  await kube.patch("deployments", "coredns", { spec: { template } }, SYSTEM, signal);
 }
 
 /**
@@ -189,7 +206,7 @@ async function sealDns(
 export async function awaitSealedDns(kube: KubeClient, signal: AbortSignal): Promise<void> {
   using budget = deadline(say`replacing the pods of CoreDNS`, DNS_ROLLOUT_MS, signal);
   const isReplaced = async (within: AbortSignal): Promise<true | undefined> => {
-    const dns = await kube.get<Workload>("deployments", "coredns", DNS, within);
+    const dns = await kube.get<Workload>("deployments", "coredns", SYSTEM, within);
     const wanted = dns?.spec?.template?.metadata?.annotations?.[COREFILE_DIGEST];
     const { items } = await kube.list<Pod>("pods", DNS_PODS, within);
     const isStale = ({ metadata, status }: Pod): boolean =>
@@ -212,7 +229,7 @@ export async function listBlocked(
   const readLog = ({ metadata }: Pod) =>
     orUnknown(
       kube.raw(
-        `/api/v1/namespaces/${DNS.namespace}/pods/${metadata.name}/log?tailLines=${MAX_LOG_LINES}`,
+        `/api/v1/namespaces/${SYSTEM.namespace}/pods/${metadata.name}/log?tailLines=${MAX_LOG_LINES}`,
         {},
         signal,
       ),
@@ -245,7 +262,7 @@ export async function watchBlocked(
   const startedMs = monoMs();
   const readLog = async ({ metadata }: Pod): Promise<string> => {
     const sinceS = Math.ceil((monoMs() - startedMs) / 1000) + 1;
-    const path = `/api/v1/namespaces/${DNS.namespace}/pods/${metadata.name}/log?sinceSeconds=${sinceS}`;
+    const path = `/api/v1/namespaces/${SYSTEM.namespace}/pods/${metadata.name}/log?sinceSeconds=${sinceS}`;
     const answer = await retryRead(() => kube.raw(path, {}, signal), signal);
     if (!isLog(answer)) throw createError("KUBE_CALL_FAILED", say`its log could not be read`);
     return answer.body;

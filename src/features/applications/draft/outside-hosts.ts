@@ -1,17 +1,13 @@
 // Finds the hosts outside the cluster that pods' variables name. It reads no Secret.
-
-import { abbreviateList } from "../../../../text/lists.ts";
-import { say } from "../../../../text/say.ts";
-import { isSecretName } from "../../../../util/secrets/names.ts";
+import { isSecretName } from "../../../util/secrets/names.ts";
 import {
   type Entry,
   entriesAt,
   listAt,
   listPodContainers,
-  type Missing,
   type PodEntry,
   textAt,
-} from "./manifests.ts";
+} from "../deploy/missing/manifests.ts";
 
 const SCHEME = /^[a-z][a-z\d+:.-]*:\/\//i;
 const HOST = /^[a-z\d.-]+(?=[:/?,;]|$)/i;
@@ -19,21 +15,6 @@ const NAMES_HOST = /(?:host|hostname|server|servers|addr|address|brokers?|endpoi
 /** Such a variable names the application itself, or its callers. */
 const INBOUND = /allowed|cors|origin|trusted|listen|bind|public/i;
 const LOCAL = /^[^.]*$|^127\.|^0\.0\.0\.0$|\.(?:svc|local|localhost)\.?$/;
-
-export function findOutsideHosts(
-  entries: readonly Entry[],
-  pods: readonly PodEntry[],
-): readonly Missing[] {
-  const hosts = listOutsideHosts(entries, pods);
-  if (hosts.length === 0) return [];
-  return [
-    {
-      isCertain: false,
-      what: say`pods are set up to call hosts outside the cluster: ${abbreviateList(hosts, 10)}`,
-      advice: say`they can reach whatever this machine can, so add --sealed, or point them at test servers`,
-    },
-  ];
-}
 
 export function listOutsideHosts(
   entries: readonly Entry[],
