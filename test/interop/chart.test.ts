@@ -134,6 +134,10 @@ describe("helm", needsPrograms("helm"), () => {
   );
 });
 
+test("Prometheus and the kubelet can reach the metrics", needsPrograms("helm"), () => {
+  expect(render(...REQUIRED).stdout).toContain('[overdue, --listen, ":9090",');
+});
+
 describe("the report server", needsPrograms("helm"), () => {
   const enabled = [...REQUIRED, "reports.secret=writer", "serve.enabled=true"];
 

@@ -10,7 +10,7 @@ spec:
       {{- if $gateway }}
       args: [overdue, --push, {{ printf "%s/metrics/job/%s" (trimSuffix "/" $gateway) (include "firedrill.name" .) | quote }}, {{ quote .Values.reports.url }}]
       {{- else }}
-      args: [overdue, --listen, "9090", {{ quote .Values.reports.url }}]
+      args: [overdue, --listen, ":9090", {{ quote .Values.reports.url }}]
       ports: [{ name: metrics, containerPort: 9090 }]
       readinessProbe: { httpGet: { path: /metrics, port: metrics } }
       {{- end }}

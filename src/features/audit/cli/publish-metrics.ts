@@ -7,6 +7,7 @@ import { webRequest } from "../../../system/web-request.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
+import { pathBelow, secretRoot } from "../app/private-link.ts";
 
 const CONTENT_TYPE = { "content-type": "text/plain; version=0.0.4; charset=utf-8" };
 const PUSH_MS = 30_000;
@@ -46,29 +47,38 @@ export async function pushMetrics(
     );
 }
 
+export interface Listen {
+  /** Empty for every interface. Null for loopback, behind a secret link. */
+  readonly address: string | null;
+  readonly port: number;
+}
+
 /**
  * Serves /metrics until interrupted. While `read` fails, it serves the last result, whose aging
  * timestamps trigger the alert.
  */
 export async function serveMetrics(
   io: Io,
-  port: number,
+  { address, port }: Listen,
   read: () => Promise<string>,
 ): Promise<void> {
   let text: string | null = null;
-  const server = createServer(({ url }, response) => {
-    if (url?.split("?")[0] !== "/metrics") response.writeHead(404).end();
+  const [host, root] = address === null ? ["127.0.0.1", secretRoot()] : [address, "/"];
+  const server = createServer(({ url = "" }, response) => {
+    if (pathBelow(root, url) !== "metrics") response.writeHead(404).end();
     else if (text === null) response.writeHead(503).end("the bucket has not been read yet\n");
     else response.writeHead(200, CONTENT_TYPE).end(text);
   });
-  await once(server.listen(port), "listening").catch((error: unknown) => {
-    throw createError(
-      "PORT_TAKEN",
-      say`cannot listen on port ${port}: ${errorText(error)}`,
-      say`choose another port with --listen`,
-    );
-  });
-  io.stderr.write(`serving metrics on port ${port} at /metrics\n`);
+  await once(server.listen(port, host.replace(/^\[|\]$/g, "") || undefined), "listening").catch(
+    (error: unknown) => {
+      throw createError(
+        "PORT_TAKEN",
+        say`cannot listen on port ${port}: ${errorText(error)}`,
+        say`choose another port with --listen`,
+      );
+    },
+  );
+  io.stderr.write(`serving metrics at http://${host || "0.0.0.0"}:${port}${root}metrics\n`);
   while (!io.interrupted.aborted) {
     let pauseMs = READ_EVERY_MS;
     try {

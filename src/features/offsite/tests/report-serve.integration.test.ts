@@ -47,13 +47,14 @@ async function serve(args: readonly string[], env = {}) {
     expect(await ended).toBe(0);
   });
   const url = new URL(
-    /http:\/\/127\.0\.0\.1:\d+/.exec(String(await Promise.race([printed.promise, ended])))?.[0] ??
+    /http:\/\/127\.0\.0\.1:\S+/.exec(String(await Promise.race([printed.promise, ended])))?.[0] ??
       "",
   );
   const get = async (path: string, options: RequestOptions = {}) => {
-    const [response] = (await once(request(url, { path, ...options }).end(), "response")) as [
-      IncomingMessage,
-    ];
+    const [response] = (await once(
+      request(url, { path: `${url.pathname}${path.slice(1)}`, ...options }).end(),
+      "response",
+    )) as [IncomingMessage];
     return {
       path,
       status: response.statusCode,
@@ -71,7 +72,7 @@ async function serve(args: readonly string[], env = {}) {
         Buffer.from(sha256(style), "hex").toString("base64"),
       );
       for (const [, link = ""] of body.matchAll(/href="([^"#:]+)"/g))
-        paths.add(new URL(link, new URL(path, url)).pathname);
+        paths.add(new URL(link, new URL(path, url.origin)).pathname);
     }
     return [...paths].toSorted();
   };
@@ -133,6 +134,14 @@ test("checks the method and the host, and lets the kubelet in", async () => {
   });
 });
 
+test("answers only below the secret of its link", async () => {
+  copySamples(dir);
+  const { get } = await serve([dir]);
+  for (const path of ["/", "/index.json", `/${RUN}/run.json`, `/${"0".repeat(32)}/index.html`])
+    expect((await get("", { path })).status, path).toBe(403);
+  expect((await get(`/${RUN}/run.json`)).status).toBe(200);
+});
+
 test("explains why it can't start", async () => {
   const { port } = await serve([dir]);
   for (const [arg, message] of [
@@ -165,7 +174,7 @@ test("serves a bucket without writing to it, and shows no old page while it fail
   for (const path of [...pages, "/index.json"])
     expect(await get(path)).toMatchObject({ path, status: 503 });
   expect((await get("/")).body).toContain("AccessDenied");
-  expect(await get("/healthz")).toMatchObject({ status: 200 });
+  expect(await get("", { path: "/healthz" })).toMatchObject({ status: 200 });
   store.trouble = () => null;
   expect(await followLinks()).toEqual(pages);
   expect(store.puts).toHaveLength(writes);

@@ -1,4 +1,5 @@
-// Serves reports over HTTP, read-only and without a login.
+// Serves reports over HTTP, read-only. They are behind a secret link, or behind the team's login
+// proxy.
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type OutgoingHttpHeaders } from "node:http";
 import { type AddressInfo, isIPv6 } from "node:net";
@@ -12,6 +13,7 @@ import { sentence } from "../../../../text/layout.ts";
 import { type Language, messageText, say, type Text } from "../../../../text/say.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { sha256 } from "../../../../util/digest.ts";
+import { pathBelow, secretRoot } from "../../../audit/app/private-link.ts";
 import { redact } from "../../../../util/redact.ts";
 import type { PageReader } from "./pages.ts";
 
@@ -19,7 +21,10 @@ export interface ServeOptions {
   readonly address: string;
   /** Zero picks a free port. */
   readonly port: number;
-  /** Names that the Host header may have besides loopback's, in lower case and without a port. */
+  /**
+   * Names that the Host header may have besides loopback's, in lower case and without a port. With
+   * none, there is no login proxy, and the link holds a secret.
+   */
   readonly hosts: readonly string[];
   readonly language: Language;
 }
@@ -51,7 +56,8 @@ export async function servePages(
   options: ServeOptions,
   onListening: (url: string) => void,
 ): Promise<void> {
-  const { address, port, language } = options;
+  const { address, port, hosts, language } = options;
+  const root = hosts.length === 0 ? secretRoot() : "/";
   const read = shareReads(readPage, io.interrupted);
   const unavailable = (error: unknown): Reply => {
     const cause = redact(
@@ -65,7 +71,7 @@ export async function servePages(
   };
   // A login proxy forwards cookies and groups that can exceed the default of 16 KiB.
   const server = createServer({ maxHeaderSize: 65_536 }, (request, response) => {
-    void answer(request, read, options)
+    void answer(request, root, read, options)
       .catch(unavailable)
       .then((reply) => response.writeHead(reply.status, replyHeaders(reply)).end(reply.body));
   });
@@ -77,7 +83,7 @@ export async function servePages(
     );
   });
   onListening(
-    `http://${isIPv6(address) ? `[${address}]` : address}:${(server.address() as AddressInfo).port}/`,
+    `http://${isIPv6(address) ? `[${address}]` : address}:${(server.address() as AddressInfo).port}${root}`,
   );
   if (!io.interrupted.aborted) await once(io.interrupted, "abort");
   server.close();
@@ -105,14 +111,14 @@ function shareReads(readPage: PageReader, signal: AbortSignal): Read {
 
 async function answer(
   { method, url = "/", headers }: IncomingMessage,
+  root: string,
   read: Read,
   { hosts, language }: ServeOptions,
 ): Promise<Reply> {
   if (method !== "GET" && method !== "HEAD") return { status: 405, type: TEXT, body: "" };
-  const path = decodePath(url.replace(/\?.*/, "")).slice(1) || "index.html";
   // The kubelet's Host is the pod's address. The pod stays ready while the bucket fails, so that
   // readers see the cause.
-  if (path === "healthz") return { status: 200, type: TEXT, body: "ok\n" };
+  if (pathBelow("/", url) === "healthz") return { status: 200, type: TEXT, body: "ok\n" };
   // Prevents DNS rebinding. The port is ignored because tunnels and proxies change it.
   const host = (headers.host ?? "").toLowerCase().replace(/:\d+$/, "");
   if (!isLoopback(host) && !hosts.includes(host))
@@ -122,8 +128,17 @@ async function answer(
       say`To reach this server as "${host}", add that host name with --allow-host.`,
       language,
     );
-  const body = await read(path);
-  if (body !== null) return { status: 200, type: TYPES[extname(path)] ?? TEXT, body };
+  const path = pathBelow(root, url);
+  if (path === null)
+    return errorPage(
+      403,
+      say`Wrong link`,
+      say`Open the link that firedrill report serve printed when it started.`,
+      language,
+    );
+  const page = decodePath(path) || "index.html";
+  const body = await read(page);
+  if (body !== null) return { status: 200, type: TYPES[extname(page)] ?? TEXT, body };
   const advice = say`A run has no report until it ends. If its runner died, run firedrill recover. Symbolic links are not served.`;
   return errorPage(404, say`No such report`, advice, language);
 }

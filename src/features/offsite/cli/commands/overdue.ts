@@ -1,3 +1,4 @@
+import { isIPv4 } from "node:net";
 import type { Io } from "../../../../app/io.ts";
 import { selectedBucket } from "../../../../cli/bucket/options.ts";
 import {
@@ -7,12 +8,13 @@ import {
   usage,
 } from "../../../../cli/command.ts";
 import { LANG_OPTION, languageFor } from "../../../../cli/lang.ts";
-import { expectPositionals, numberFlag } from "../../../../cli/parse-flags.ts";
+import { expectPositionals } from "../../../../cli/parse-flags.ts";
 import { createError } from "../../../../core/errors.ts";
 import { EXIT } from "../../../../core/outcome.ts";
 import { printLines } from "../../../../text/layout.ts";
 import { say } from "../../../../text/say.ts";
 import { parseDuration } from "../../../../util/duration.ts";
+import type { Listen } from "../../../audit/cli/publish-metrics.ts";
 
 export const help: CommandHelp = {
   name: "overdue",
@@ -23,7 +25,10 @@ export const help: CommandHelp = {
     "bucket. A drill counts as done if it passed or failed.",
   details:
     "BUCKET is s3://BUCKET/PREFIX, and defaults to FIREDRILL_REPORTS. For a folder, use " +
-    "`firedrill report trend --openmetrics`.",
+    "`firedrill report trend --openmetrics`.\n\n" +
+    "--listen 9090 serves the metrics only to you, at a link with a secret. For Prometheus, name " +
+    "the address too, as in 10.0.0.5:9090, or :9090 for every interface. Anyone who can " +
+    "connect may then read /metrics.",
   groups: { Limits: ["within", "backup-within"], Metrics: ["openmetrics", "push", "listen"] },
   options: [
     {
@@ -45,7 +50,11 @@ export const help: CommandHelp = {
       value: "URL",
       description: "send the metrics to this Pushgateway, and exit 0 if it accepts them",
     },
-    { flag: "listen", value: "PORT", description: "serve the metrics at /metrics until stopped" },
+    {
+      flag: "listen",
+      value: "[IP:]PORT",
+      description: "serve the metrics until stopped",
+    },
     LANG_OPTION,
   ],
   examples: [
@@ -75,7 +84,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     withinMs: durationFlag(options, "within"),
     backupWithinMs: durationFlag(options, "backup-within"),
   };
-  const [port, gateway] = [numberFlag(options, "listen", 1, 65_535), options.text("push")];
+  const [listen, gateway] = [listenFlag(options), options.text("push")];
   const [
     { openBucket },
     { readFleetStatus },
@@ -92,8 +101,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     import("../../../audit/cli/publish-metrics.ts"),
   ]);
   using bucket = openBucket(url, io.env);
-  if (port !== undefined) {
-    await publish.serveMetrics(io, port, async () =>
+  if (listen !== null) {
+    await publish.serveMetrics(io, listen, async () =>
       fleetMetrics(await readFleetStatus(bucket, limits, io.interrupted)),
     );
     return EXIT.passed;
@@ -105,6 +114,22 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (gateway === undefined) return fleetExitCode(status);
   await publish.pushMetrics(gateway, fleetMetrics(status), io.interrupted);
   return EXIT.passed;
+}
+
+function listenFlag(options: ParsedOptions): Listen | null {
+  const text = options.text("listen");
+  if (text === undefined) return null;
+  const [, address = null, port = "0"] = /^(?:([\d.]*|\[[\da-f:]+\]):)?(\d+)$/i.exec(text) ?? [];
+  if (
+    Number(port) < 1 ||
+    Number(port) > 65_535 ||
+    /^[\d.]+$/.test(address ?? "") !== isIPv4(address ?? "")
+  )
+    throw usage(
+      help,
+      say`--listen "${text}" must be a port, or an IP address and a port such as 10.0.0.5:9090`,
+    );
+  return { address, port: Number(port) };
 }
 
 function durationFlag(options: ParsedOptions, flag: string): number | null {

@@ -23,7 +23,9 @@ export const help: CommandHelp = {
   intro:
     "Serves the reports of a folder or bucket over HTTP, read-only. Reload the page to see " +
     "new runs and overdue drills.",
-  details: "The server has no login or TLS. To share the pages, put your login proxy in front.",
+  details:
+    "The server prints a link with a secret, which changes at each start. To share the pages, put " +
+    "your login proxy in front, and pass its host name to --allow-host. The server has no TLS.",
   groups: { Server: ["port", "address", "allow-host"] },
   options: [
     reportsOption("where to read reports"),
@@ -43,7 +45,7 @@ export const help: CommandHelp = {
       flag: "allow-host",
       value: "NAME",
       multiple: true,
-      description: "also answer requests for this host name",
+      description: "your login proxy's host name; the link then has no secret",
     },
     LANG_OPTION,
   ],
