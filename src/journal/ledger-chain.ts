@@ -26,6 +26,8 @@ export interface LedgerEntry {
   /** Digest of the run's last journal line, when it has a journal. */
   readonly journalHead: string | null;
   readonly prev: string;
+  /** Prevents guessing the line's names from its digest. Absent up to 0.7. */
+  readonly salt?: string;
 }
 
 export interface ReadLine {

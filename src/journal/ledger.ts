@@ -20,11 +20,12 @@ import type { Playbook } from "../core/playbook.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
+import { randomHex } from "../util/random.ts";
 import { redactDeep } from "../util/redact.ts";
 import { withFileLock } from "./file-lock.ts";
 import { isMerged, type LedgerEntry, readChain } from "./ledger-chain.ts";
 
-export type LedgerInput = Omit<LedgerEntry, "seq" | "ts" | "prev">;
+export type LedgerInput = Omit<LedgerEntry, "seq" | "ts" | "prev" | "salt">;
 
 export function drillsField({ method = [] }: Partial<Playbook>): Pick<LedgerEntry, "drills"> {
   const drills = new Set(method.flatMap((step) => (step.kind === "drill" ? [step.drill] : [])));
@@ -60,6 +61,7 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
       ts: wallNow().toISOString(),
       ...redactDeep(entry),
       prev: head,
+      salt: randomHex(8),
     } satisfies LedgerEntry);
     const completeBytes = before === "" ? 0 : statSync(file).size - Buffer.byteLength(torn);
     try {

@@ -11,6 +11,7 @@
       <property name="firedrill.playbook.sha256" value="e26b8187587d9f532436d31d54bc8a247eca4b354d03a24158b72c89b0126a76"/>
       <property name="firedrill.plan.sha256" value="514356e0a02deafce9d95e202c47fc2c3af823442ec3f324ec6ee2a2765f3d44"/>
       <property name="firedrill.journal.head" value="6ce3e8861399475f9496e00dc9cc25a41527f8a545e93c95aabe64dc0a6bfd04"/>
+      <property name="firedrill.journal.salt" value="f0f38827f7f021a5"/>
       <property name="firedrill.finding.1.kind" value="limit"/>
       <property name="firedrill.finding.1.subject" value="Outage: etcd writes"/>
       <property name="firedrill.finding.1.what" value="Writes recovered 1.5 s after etcd leader m3 was killed (limit 5 s)."/>

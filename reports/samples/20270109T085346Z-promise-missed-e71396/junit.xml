@@ -11,6 +11,7 @@
       <property name="firedrill.playbook.sha256" value="d6ad7ebdfdddfc9ba29809a11fbf88ca0a39f050812ce3cf74122692a0233f3c"/>
       <property name="firedrill.plan.sha256" value="4382b0e2b791088ab3eb7234fc7fe5da401654a317d6c50160316f0d0d086831"/>
       <property name="firedrill.journal.head" value="9dc307e4e10f11cbe1000cb416025c722462c026b7b31996453dad1729372fc0"/>
+      <property name="firedrill.journal.salt" value="bcef43080d2962c8"/>
       <property name="firedrill.finding.1.kind" value="limit"/>
       <property name="firedrill.finding.1.subject" value="Outage: etcd writes"/>
       <property name="firedrill.finding.1.what" value="Writes recovered 1.33 s after etcd leader m2 was killed (limit 50 ms)."/>

@@ -11,6 +11,7 @@
       <property name="firedrill.playbook.sha256" value="6a8980fd11fc54c6385319d11347b500df59cd15263c63de9ef337c99404ce8f"/>
       <property name="firedrill.plan.sha256" value="13ba03938a23f5351c8516c92bfc55b8de91f14a589199b3afd818b2b23efd00"/>
       <property name="firedrill.journal.head" value="b1031c5b15c14fd4344e888da1d22768dc7b8345bd81dbe22ac7c470036411ee"/>
+      <property name="firedrill.journal.salt" value="35c74abd883379ef"/>
       <property name="firedrill.finding.1.kind" value="doubt"/>
       <property name="firedrill.finding.1.subject" value="Drill"/>
       <property name="firedrill.finding.1.what" value="&quot;Run a command that breaks nothing&quot; had no confirmed effect: the command that checks the fault exited with 1 instead of 0."/>

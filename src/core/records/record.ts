@@ -282,6 +282,11 @@ export interface CoreRecord<Words> {
     readonly events: number;
     readonly head: string;
     readonly problem: Words | null;
+    /**
+     * The first line's salt, which every report shows. A redacted copy has the reports' digests but
+     * not this, so the digests confirm no guess of what the reports say.
+     */
+    readonly salt?: string;
   };
   readonly plan: Plan | null;
   readonly planDigest: string | null;

@@ -56,6 +56,8 @@ export interface StepFacts {
 export interface Collected {
   readonly run: RunStarted;
   readonly startedAt: string;
+  /** Of the first line. */
+  readonly salt?: string | undefined;
   /** Time of the last event that is not the seal, ms since the run's start. */
   readonly endMs: number;
   readonly events: number;
@@ -171,10 +173,16 @@ function buildSeries(
   return { series, seriesWithLate: samples.build() };
 }
 
-function startDraft({ data, ts, atMs }: EventOf<"run.started">): DraftRun {
+function startDraft({
+  data,
+  ts,
+  atMs,
+  salt,
+}: Extract<RunEvent, { type: "run.started" }>): DraftRun {
   return {
     run: data,
     startedAt: ts,
+    salt,
     endMs: atMs,
     events: 1,
     finished: null,

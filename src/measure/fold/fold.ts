@@ -114,7 +114,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     startedAt: collected.startedAt,
     ...runEnd(collected),
     complete: collected.sealed && journal.problem === null,
-    journal: { events: collected.events, head: journal.head, problem: journal.problem },
+    journal: describeJournal(collected, journal),
     plan: collected.plan,
     planDigest: collected.planDigest,
     facts: collected.facts,
@@ -370,4 +370,11 @@ function lostSinceFault({ evidence }: MeasuredRun): Closing["lost"] {
   const untilMs = Math.max(fromMs, ...timelines.map((timeline) => timeline.untilMs));
   const ms = lostTime(runnerTimelines(timelines), fromMs, untilMs);
   return { ms, share: ms / Math.max(1, untilMs - fromMs) };
+}
+
+function describeJournal(
+  { events, salt }: Collected,
+  { head, problem }: JournalState,
+): RunRecord<Text>["journal"] {
+  return { events, head, problem, ...(salt !== undefined && { salt }) };
 }

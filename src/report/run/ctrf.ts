@@ -59,6 +59,7 @@ export function renderCtrf(record: RunRecord): string {
             playbookSha256: text(run.playbook.sha256),
             planSha256: record.planDigest === null ? NO_VALUE : text(record.planDigest),
             journalHead: text(record.journal.head),
+            journalSalt: record.journal.salt && text(record.journal.salt),
           },
         },
       },

@@ -67,6 +67,9 @@ export function junitSuite(record: RunRecord): JunitSuite {
     ["firedrill.playbook.sha256", record.run.playbook.sha256],
     ["firedrill.plan.sha256", record.planDigest ?? NO_VALUE],
     ["firedrill.journal.head", record.journal.head],
+    ...(record.journal.salt === undefined
+      ? []
+      : [["firedrill.journal.salt", record.journal.salt] as const]),
     ...(record.findings ?? []).flatMap(findingProperties),
     ...record.objectives.flatMap(
       ({ spec, recoveredBy }): Pairs =>

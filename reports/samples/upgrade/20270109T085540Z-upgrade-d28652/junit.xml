@@ -11,6 +11,7 @@
       <property name="firedrill.playbook.sha256" value="02fb48eea8d36e0d024f0c0c2c0b6566c92ded7237f7d5fec7919647276ae82d"/>
       <property name="firedrill.plan.sha256" value="1274776ba9a3653f775bd502392bad4ef474100a9a791bb3794bec60e8c35c8c"/>
       <property name="firedrill.journal.head" value="14185575213eda2e6264e8d1780ed9a265869cc33978c06605175c8e3eff729a"/>
+      <property name="firedrill.journal.salt" value="8f02d4883ab61823"/>
       <property name="firedrill.finding.1.kind" value="workload"/>
       <property name="firedrill.finding.1.subject" value="default/web"/>
       <property name="firedrill.finding.1.what" value="133 requests to default/web failed after the upgrade began (limit 0)."/>

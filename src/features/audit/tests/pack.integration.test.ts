@@ -254,6 +254,14 @@ test("a full disk leaves no pack and no partial files", async () => {
   }
 });
 
+test.each([
+  ["pack", 0o700],
+  ["pack.tar.gz", 0o600],
+])("only its owner may read %s", async (out, mode) => {
+  await pack("--quarter", "2026Q4", "--out", out);
+  expect(statSync(join(cwd, out)).mode & 0o777).toBe(mode);
+});
+
 describe("redacted", () => {
   const secrets = [
     "sre-on-call",
@@ -399,7 +407,7 @@ describe("redacted", () => {
       .join("");
     expect([
       text.includes("sre-on-call"),
-      text.includes("/tmp/firedrill-home"),
+      text.includes("run-1b8f6a"),
       text.includes("Kill the leader"),
     ]).toEqual([false, true, false]);
   });

@@ -146,6 +146,7 @@ test("a redacted copy loses participants and addresses, and keeps its verdict an
     names: collectNames([dir], []),
     tokens: makeTokens("s"),
     clusters: {},
+    ledgerDigest: (digest) => digest,
   });
   for (const name of readdirSync(copy))
     expect(readFileSync(join(copy, name), "utf8")).not.toMatch(/Bolade|Chandra|10\.1\.2\.3/);

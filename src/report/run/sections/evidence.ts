@@ -73,6 +73,9 @@ function digests(record: RunRecord): readonly (readonly [Text, Inline])[] {
   return [
     [say`Journal`, say`${"events.jsonl"}, ${counted(journal.events, "event")}, ${sealed}`],
     [say`SHA-256 of the journal's last line`, code(journal.head)],
+    ...(journal.salt === undefined
+      ? []
+      : [[say`Salt of the journal's first line`, code(journal.salt)] as const]),
     [
       say`Playbook (SHA-256)`,
       phrase(code(run.playbook.sha256), `${run.playbook.name}, ${run.playbook.file}`),

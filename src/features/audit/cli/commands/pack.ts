@@ -28,9 +28,9 @@ export const help: CommandHelp = {
   details:
     "A pack also has an index, the full ledger, verification results, OSCAL assessment " +
     "results, a mapping to clauses and controls, and SHA256SUMS. Runs are selected by their " +
-    "start date in UTC.\n\n" +
-    "--redact replaces these fields with salted digests: operator, host, target, address, " +
-    "path, ticket and key. The redacted journals can still be verified against the original " +
+    "start date in UTC. Only you may read the new file or folder.\n\n" +
+    "--redact leaves out commands, their output and the answers of queries. It replaces these " +
+    "fields with salted digests: operator, host, target, address, path, ticket and key. The redacted journals can still be verified against the original " +
     "signature. See docs/verify.md.",
   groups: {
     Period: ["quarter", "from", "to"],
@@ -64,12 +64,15 @@ export const help: CommandHelp = {
       description:
         "a JSON list of keys with names, times and what they may sign; see docs/verify.md",
     },
-    { flag: "redact", description: "remove the names of people, machines and locations" },
+    {
+      flag: "redact",
+      description: "leave out output, and the names of people, machines and locations",
+    },
     {
       flag: "redact-field",
       value: "FIELD",
       multiple: true,
-      description: "redact only this field; may be repeated",
+      description: "replace only this kind of name; may be repeated",
       default: "all fields",
     },
     {

@@ -1,8 +1,9 @@
 // Builds an audit pack: a period's runs, which `firedrill report pack` collects for an auditor. A
 // pack is itself a reports folder, with the index and ledger in their usual places.
 
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import type { RunRecord } from "../../../../core/records/record.ts";
 import { renderWithAliases } from "../../../../evidence/aliases.ts";
 import type { KnownKey } from "../../../../evidence/known-keys.ts";
 import {
@@ -18,7 +19,6 @@ import { digestFile, SUMS_FILE, sha256Sums } from "../../../../evidence/sums.ts"
 import { verifyFolder } from "../../../../evidence/verify/folder.ts";
 import { ledgerFile } from "../../../../journal/ledger.ts";
 import { ENGLISH, isMessage, type Message, say, type Text } from "../../../../text/say.ts";
-import { isObject, parseJson } from "../../../../util/json.ts";
 import type { Period } from "../../../../util/period.ts";
 import { isWithin } from "../../../../util/period.ts";
 import { exerciseRunFolders, verifyExercise } from "../../../exercises/evidence/verify.ts";
@@ -28,11 +28,13 @@ import { renderClauses } from "../../report/controls/clauses/page.ts";
 import type { KnownDrill } from "../../report/controls/coverage.ts";
 import { type OscalRun, renderOscal } from "../../report/controls/oscal.ts";
 import { controlsHtml, controlsMarkdown } from "../../report/controls/page.ts";
+import { ledgerDigests } from "../redact/lines.ts";
 import {
   collectNames,
   nameClusters,
   type Redaction,
   redactLedger,
+  redactProblem,
   redactRun,
 } from "../redact/run.ts";
 import { buildIndex, writeIndex } from "../reports-index.ts";
@@ -51,7 +53,7 @@ export interface PackRequest {
   readonly keys: readonly KnownKey[];
   readonly drills: readonly KnownDrill[];
   /** Null means no redaction. */
-  readonly redaction: Omit<Redaction, "names" | "clusters"> | null;
+  readonly redaction: Pick<Redaction, "fields" | "words" | "tokens"> | null;
   /** The day (YYYY-MM-DD, UTC) that ages and "overdue" in the index refer to. */
   readonly asOf: string;
 }
@@ -83,7 +85,12 @@ export function buildPack(request: PackRequest): PackResult {
     ...input,
     attempts: input.attempts.filter(({ openedAt }) => isWithin(period, openedAt)),
     // Runs outside the period are absent on purpose, so don't report them as ledger problems.
-    problems: [...input.runProblems, ...ledger.problems],
+    problems: [
+      ...input.runProblems,
+      ...ledger.problems.map((each) =>
+        redaction === null ? each : redactProblem(each, redaction),
+      ),
+    ],
   };
   writeIndex(staging, index);
   const audited = { ...index, drills: request.drills };
@@ -131,6 +138,10 @@ function withNames(
     ...redaction,
     names: collectNames(folders, ledger.entries),
     clusters: nameClusters(folders, redaction),
+    ledgerDigest: ledgerDigests(
+      readLedgerText(ledgerToRead(reportsDir)).text,
+      redaction.tokens.standIn,
+    ),
   };
 }
 
@@ -146,11 +157,20 @@ function packRun(
     copyFiles(from, to);
     return { ...run, verified, record: foldRunFolder(to) };
   }
-  const { problem } = foldRunFolder(from).journal;
+  const original = foldRunFolder(from);
+  const { problem } = original.journal;
   // Redacting a broken chain would make a gap look like a redaction.
   if (problem !== null) return say`the run's journal is damaged and cannot be redacted: ${problem}`;
   redactRun(from, to, redaction);
-  return { ...run, verified: verifyFolder(to, { keys, ledger: null }), record: foldRunFolder(to) };
+  const record = foldRunFolder(to);
+  if (listVerdicts(record) === listVerdicts(original))
+    return { ...run, verified: verifyFolder(to, { keys, ledger: null }), record };
+  rmSync(to, { recursive: true });
+  return say`a redacted copy would show another result than the run had`;
+}
+
+function listVerdicts({ outcome, leftBroken, objectives }: RunRecord): string {
+  return [outcome, leftBroken, ...objectives.map(({ verdict }) => verdict)].join();
 }
 
 function packExercise(
@@ -175,8 +195,7 @@ function writeLedger({ reportsDir, staging }: PackRequest, redaction: Redaction 
       writeFileSync(isCopy ? join(staging, REDACTED_LEDGER) : ledgerFile(staging), text);
     return;
   }
-  const validLines = text.split("\n").filter((line) => isObject(parseJson(line)));
-  const redacted = redactLedger(validLines.map((line) => `${line}\n`).join(""), redaction);
+  const redacted = redactLedger(text, redaction);
   if (redacted !== "") writeFileSync(join(staging, REDACTED_LEDGER), redacted);
 }
 

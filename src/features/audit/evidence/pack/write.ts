@@ -72,7 +72,7 @@ export function writePack({
   const staging = `${out}.part-${process.pid}`;
   try {
     makeFolder(dirname(out));
-    mkdirSync(staging);
+    mkdirSync(staging, { mode: 0o700 });
     const packed = buildPack({
       reportsDir,
       period,

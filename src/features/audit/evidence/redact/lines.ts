@@ -1,12 +1,12 @@
 // Redacts a hash-chained file (a journal or the ledger). Unaffected lines are kept verbatim. A
 // changed line is marked with the original's digest, so the chain can still be verified. See
 // docs/verify.md for the design and its limits.
-import { PROTOCOLS } from "../../../../core/records/customers.ts";
 import type { RedactionMark } from "../../../../core/records/redaction-mark.ts";
-import { ENVIRONMENTS } from "../../../../core/target/environment.ts";
+import { CHAIN_START } from "../../../../journal/journal.ts";
 import { sha256 } from "../../../../util/digest.ts";
-import { isObject, type Json, parseJson } from "../../../../util/json.ts";
-import { ASSESSMENTS, STAGE_ANSWERS } from "../../../runbooks/core/records/runbook.ts";
+import { isObject, ownField, parseJson } from "../../../../util/json.ts";
+import { type Filter, filterLine, PLAIN_FILTER } from "./filter.ts";
+import { type Fields, journalFields, LEDGER_FIELDS } from "./may-leave.ts";
 
 export interface RedactedLines {
   readonly text: string;
@@ -17,157 +17,110 @@ export interface RedactedLines {
   readonly values: number;
 }
 
-export interface LineRedaction {
+export interface LineRedaction extends Pick<Filter, "tokenOf" | "dropLostExamples"> {
   readonly replace: (text: string, tokenFor: (value: string) => string) => string;
-  readonly tokenOf: (value: string) => string;
-  /** Examples of lost keys are numbers, so they are dropped instead of replaced. */
-  readonly dropLostExamples: boolean;
+  /** A ledger line's digest, or its start, as the copy may state it. */
+  readonly ledgerDigest: (digest: string) => string;
 }
 
-/**
- * Keys whose values the code compares with constants. Replacing one would change the event's
- * meaning.
- */
-const RESERVED_KEYS: ReadonlySet<string> = new Set([
-  "seq",
-  "ts",
-  "prev",
-  "type",
-  "phase",
-  "stage",
-  "kind",
-  "op",
-  "how",
-  "outcome",
-  "drill",
-  "assertion",
-  "run",
-  "event",
-  "sha256",
-  "digest",
-  "fingerprint",
-  "ledgerHead",
-  "journalHead",
-  "controls",
-  "schema",
-]);
-/** Keys where only these values are constants; in other events they hold a sentence or a name. */
-const RESERVED_VALUES: Readonly<Record<string, ReadonlySet<string>>> = {
-  what: new Set(["dataVerified", "redundancyRestored", "normalRestored", "redundancyLost"]),
-  by: new Set(["signal", "stop", "guard", "error", "people", "firedrill"]),
-  answer: new Set([...STAGE_ANSWERS, ...ASSESSMENTS, "failed"]),
-  result: new Set(["repaired", "failed", "untested"]),
-  connection: new Set(["new", "kept", "mixed"]),
-  protocol: new Set(PROTOCOLS),
-  // A cluster is often named like its environment.
-  environment: new Set(ENVIRONMENTS),
-};
-/** Objects whose keys are user-supplied names. */
-const OPEN_MAPS: ReadonlySet<string> = new Set([
-  "hashes",
-  "parameters",
-  "with",
-  "params",
-  "state",
-  "evidence",
-  "before",
-  "after",
-  "sources",
-]);
+type Line = Readonly<Record<string, unknown>>;
 
-/**
- * Redacts every line of a file with an intact hash chain. Throws if a line is not a JSON object.
- */
-export function redactLines(text: string, redaction: LineRedaction): RedactedLines {
-  const out: string[] = [];
-  const digests: string[] = [];
-  let redactedLines = 0;
-  let values = 0;
-  for (const line of text.split("\n")) {
-    if (line === "") continue;
-    const digest = sha256(line);
-    digests.push(digest);
-    const copy = redactLine(line, digest, redaction);
-    if (copy !== null) {
-      redactedLines += 1;
-      values += copy.values;
-    }
-    out.push(copy?.text ?? line);
-  }
+/** Redacts a journal with an intact hash chain. Throws if a line is not a JSON object. */
+export function redactJournal(text: string, redaction: LineRedaction): RedactedLines {
+  const lines = text.split("\n").filter((line) => line !== "");
+  const shownNames = new Set<string>();
+  const collector: Filter = { ...PLAIN_FILTER, onName: (name) => void shownNames.add(name) };
+  for (const line of lines.map(parseLine)) filterLine(line, journalFields(line["type"]), collector);
+  const digests = lines.map((line) => sha256(line));
+  const copies = lines.map((original) => {
+    const line = parseLine(original);
+    const { copy, values } = copyLine(line, journalFields(line["type"]), redaction, shownNames);
+    const { data } = copy;
+    if (isObject(data) && typeof data["ledgerHead"] === "string")
+      copy["data"] = { ...data, ledgerHead: redaction.ledgerDigest(data["ledgerHead"]) };
+    return { values, text: markChanged(original, copy, { line: sha256(original), values }) };
+  });
   return {
-    text: out.map((line) => `${line}\n`).join(""),
+    text: copies.map((copy) => `${copy.text}\n`).join(""),
     digests,
-    lines: out.length,
-    redactedLines,
-    values,
+    lines: lines.length,
+    redactedLines: copies.filter((copy, index) => copy.text !== lines[index]).length,
+    values: copies.reduce((sum, { values }) => sum + values, 0),
   };
 }
 
-function redactLine(
-  line: string,
-  digest: string,
-  redaction: LineRedaction,
-): { readonly text: string; readonly values: number } | null {
-  const value = parseJson(line);
-  if (!isObject(value)) throw new Error("a line in a hash-chained file is not a JSON object");
-  let values = 0;
-  const tokenFor = (found: string): string => {
-    values += 1;
-    return redaction.tokenOf(found);
-  };
-  const text = (plain: string): string => redaction.replace(plain, tokenFor);
-  const redactSourceLine = (inner: string): string => {
-    if (!isObject(parseJson(inner))) return text(inner);
-    const redacted = redactLine(inner, sha256(inner), redaction);
-    values += redacted?.values ?? 0;
-    return redacted?.text ?? inner;
-  };
-  const walk = (inner: Json, key: string, open: boolean): Json => {
-    // "customers@shop.example.org" is not an e-mail address, and objectives find the probe by its
-    // first part.
-    if (typeof inner === "string" && key === "probe" && !open)
-      return inner.split("@").map(text).join("@");
-    // A page is not a file, although its path looks like one.
-    if (typeof inner === "string" && key === "pagePath" && !open) return `/${text(inner.slice(1))}`;
-    if (typeof inner === "string") return !open && isReserved(key, inner) ? inner : text(inner);
-    if (Array.isArray(inner)) {
-      if (!isDropped(key, redaction)) return inner.map((each: Json) => walk(each, key, open));
-      values += inner.length;
-      return [];
-    }
-    if (inner === null || typeof inner !== "object") return inner;
-    if (key === "controls" || key === "tool") return inner;
-    const free = open || OPEN_MAPS.has(key);
-    // A database may quote a row's values in its error.
-    const kept = Object.entries(inner).filter(([name]) => name !== "sqlError");
-    values += Object.keys(inner).length - kept.length;
-    return Object.fromEntries(
-      kept.map(([name, each]) => [free ? text(name) : name, walk(each, name, free)]),
-    );
-  };
+/** Redacts one line of a ledger. Throws if it is not a JSON object. */
+export function redactLedgerLine(original: string, redaction: LineRedaction): string {
+  const { ledgerDigest } = redaction;
+  const line = parseLine(original);
+  const { seq, source, line: inner, prev } = line;
   // A merged ledger's line wraps a source line, which needs its own redaction mark to keep the
   // source's chain verifiable.
-  const copy =
-    typeof value["source"] === "string" && typeof value["line"] === "string"
-      ? { ...value, line: redactSourceLine(value["line"]) }
-      : walk(value as Json, "", false);
-  if (values === 0) return null;
-  // Drop the line's salt: with it, a recipient could guess the original from its digest.
-  const { salt: _salt, ...rest } = copy as Readonly<Record<string, Json>>;
-  return {
-    text: JSON.stringify({ ...rest, redacted: { line: digest, values } satisfies RedactionMark }),
-    values,
+  const { copy, values } =
+    typeof source === "string" && typeof inner === "string"
+      ? {
+          copy: {
+            seq,
+            source: ledgerDigest(source),
+            line: isObject(parseJson(inner)) ? redactLedgerLine(inner, redaction) : "",
+          },
+          values: 1,
+        }
+      : copyLine(line, LEDGER_FIELDS, redaction, new Set());
+  const mark = { line: ledgerDigest(sha256(original)), values };
+  return markChanged(original, { ...copy, prev: ledgerDigest(String(prev)) }, mark);
+}
+
+/**
+ * Returns what a copy may state as the digest of a ledger's line. The digest of a line without a
+ * salt would confirm a guess of its names, so a stand-in takes its place throughout the pack.
+ */
+export function ledgerDigests(
+  ledger: string,
+  standIn: (digest: string) => string,
+): LineRedaction["ledgerDigest"] {
+  const safe = new Set([CHAIN_START]);
+  for (const line of ledger.split("\n")) {
+    const wrapped = ownField(parseJson(line), "line");
+    const entry = typeof wrapped === "string" ? wrapped : line;
+    if (typeof ownField(parseJson(entry), "salt") !== "string") continue;
+    // A merged ledger names each source by the start of a digest.
+    safe.add(sha256(line)).add(sha256(entry)).add(sha256(entry).slice(0, 12));
+  }
+  return (digest) => (safe.has(digest) ? digest : standIn(digest).slice(0, digest.length));
+}
+
+function parseLine(line: string): Line {
+  const value = parseJson(line);
+  if (!isObject(value)) throw new Error("a line in a hash-chained file is not a JSON object");
+  return value;
+}
+
+function copyLine(
+  line: Line,
+  fields: Fields,
+  { replace, tokenOf, dropLostExamples }: LineRedaction,
+  shownNames: ReadonlySet<string>,
+): { readonly copy: Record<string, unknown>; readonly values: number } {
+  let values = 0;
+  const count = (): void => void (values += 1);
+  const tokenFor = (found: string): string => {
+    count();
+    return tokenOf(found);
   };
+  const copy = filterLine(line, fields, {
+    replace: (text) => replace(text, tokenFor),
+    tokenOf: tokenFor,
+    onLeftOut: count,
+    shownNames,
+    dropLostExamples,
+  });
+  return { copy, values };
 }
 
-/** An application's own output may hold names and data that no rule knows. */
-function isDropped(key: string, { dropLostExamples }: LineRedaction): boolean {
-  return (
-    ["podLog", "podEvents", "podErrors"].includes(key) ||
-    (key === "lostExamples" && dropLostExamples)
-  );
-}
-
-function isReserved(key: string, value: string): boolean {
-  return RESERVED_KEYS.has(key) || RESERVED_VALUES[key]?.has(value) === true;
+function markChanged(original: string, copy: Line, redacted: RedactionMark): string {
+  if (JSON.stringify(copy) === original && redacted.line === sha256(original)) return original;
+  // Drop the line's salt: with it, a recipient could guess the original from its digest.
+  const { salt: _salt, ...rest } = copy;
+  return JSON.stringify({ ...rest, redacted });
 }

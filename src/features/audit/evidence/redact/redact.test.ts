@@ -1,12 +1,13 @@
 import { describe, expect, test } from "vitest";
+import { recordField } from "../../../../core/records/recorded.ts";
 import {
   digestsText,
   parseDigests,
   readRedactedJournal,
 } from "../../../../evidence/redacted-journal.ts";
-import { messageText } from "../../../../text/say.ts";
+import { messageText, say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
-import { redactLines } from "./lines.ts";
+import { redactJournal } from "./lines.ts";
 import { REDACT_FIELDS, type RedactField, type RedactRules, redactText } from "./rules.ts";
 import { makeTokens } from "./tokens.ts";
 
@@ -102,11 +103,12 @@ const JOURNAL = buildChain([
   { type: "run.sealed", data: { events: 4 } },
 ]);
 
-function redacted(journal = JOURNAL): ReturnType<typeof redactLines> {
-  return redactLines(journal, {
+function redacted(journal = JOURNAL): ReturnType<typeof redactJournal> {
+  return redactJournal(journal, {
     replace: redactText({ fields: ALL, words: ["signal"], names: NAMES }),
     tokenOf: makeTokens("s").tokenOf,
     dropLostExamples: true,
+    ledgerDigest: (digest) => digest,
   });
 }
 
@@ -221,30 +223,101 @@ test("a URL probe loses its host but keeps the ID that objectives use", () => {
     },
   ]);
   const replace = redactText({ fields: ALL, words: ["new"], names: NAMES });
-  const { text } = redactLines(journal, { replace, tokenOf: () => "#", dropLostExamples: true });
+  const { text } = redactJournal(journal, {
+    replace,
+    tokenOf: () => "#",
+    dropLostExamples: true,
+    ledgerDigest: (digest) => digest,
+  });
   expect(text).not.toMatch(/example|lab|ana|10\.1/);
   expect(text).toContain(
     '{"probe":"customers@#","subject":"#","request":"GET https://#/","protocol":"https","pagePath":"/cart/#","connection":"new","node":"#-w1"}',
   );
 });
 
-test("a pod's events and log are dropped, whichever fields are redacted", () => {
-  const line = JSON.stringify({
-    data: {
-      pods: [
-        {
-          podLog: ["Ada"],
-          podEvents: ["Ada"],
-          podErrors: [{ line: "Ada" }],
-          sqlError: { say: "Ada" },
-        },
-      ],
-    },
-  });
-  const { text } = redactLines(line, {
+function copyEvent(type: string, data: object): unknown {
+  const { text } = redactJournal(buildChain([{ type, data }]), {
     replace: (plain) => plain,
     tokenOf: () => "#",
     dropLostExamples: false,
+    ledgerDigest: (digest) => digest,
   });
-  expect(JSON.parse(text).data.pods).toEqual([{ podLog: [], podEvents: [], podErrors: [] }]);
+  return (JSON.parse(text) as { data: unknown }).data;
+}
+
+const ANSWERED = say`"${"select name"}" returned "${"Ada"}"`;
+
+test.each<readonly [string, string, object, object]>([
+  ["an unknown event", "patient.seen", { name: "Ada", born: 1984 }, {}],
+  ["an unknown field", "hold", { step: "s1", patient: "Ada", born: 1984 }, { step: "s1" }],
+  ["a runbook's output", "runbook.ran", { exitCode: 1, output: "Ada" }, { exitCode: 1 }],
+  [
+    "a pod's events and log",
+    "workload.diagnosed",
+    { pods: [{ podLog: ["Ada"], podEvents: ["Ada"], podErrors: [{ line: "Ada" }] }] },
+    { pods: [{ podLog: [], podEvents: [], podErrors: [] }] },
+  ],
+  [
+    "a command and what it printed",
+    "act",
+    {
+      op: { op: "command.run", argv: ["echo", "Ada"], timeoutMs: 5 },
+      exact: "echo Ada",
+      evidence: { exitCode: 0, stdout: "Ada", rows: 17, sqlError: ANSWERED },
+    },
+    {
+      op: { op: "command.run", argv: ["#", "#"], timeoutMs: 5 },
+      exact: "#",
+      evidence: { exitCode: 0 },
+    },
+  ],
+  ["the error of a command", "act", { evidence: "Ada" }, { evidence: "#" }],
+  [
+    "what was compared",
+    "effect.checked",
+    { before: 17, after: { Ada: 1 } },
+    { before: null, after: null },
+  ],
+  [
+    "an answer inside our sentence",
+    "assertion.checked",
+    { ...recordField("observed", ANSWERED), evidence: { value: 17 } },
+    { observed: '"#" returned "#"', message: { say: ANSWERED.say, with: ["#", "#"] } },
+  ],
+  [
+    "a sentence that isn't ours",
+    "note",
+    { text: "Ada", message: { say: "Ada" } },
+    { text: "#", message: { say: "{0}", with: ["#"] } },
+  ],
+  ["a URL's query", "probe.placed", { request: "GET /a?who=Ada" }, { request: "GET /a?#" }],
+  [
+    "parameters and digests",
+    "run.started",
+    {
+      parameters: { who: "Ada", hold: "5s" },
+      playbook: { sha256: "ab" },
+      target: { fingerprint: "cd" },
+    },
+    {
+      parameters: { who: "#", hold: "5s" },
+      playbook: { sha256: "#" },
+      target: { fingerprint: "#" },
+    },
+  ],
+  [
+    "a signature",
+    "approval.used",
+    { approver: { signature: "ab" } },
+    { approver: { signature: "#" } },
+  ],
+])("%s can't leave, whichever names are replaced", (_what, type, data, copy) => {
+  expect(copyEvent(type, data)).toEqual(copy);
+});
+
+test("a sentence keeps the names that the copy shows anyway", () => {
+  const seen = say`"${"m1"}" returned "${"Ada"}"`;
+  expect(
+    copyEvent("down.checked", { found: [{ name: "m1", ...recordField("what", seen) }] }),
+  ).toMatchObject({ found: [{ what: '"m1" returned "#"' }] });
 });

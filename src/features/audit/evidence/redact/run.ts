@@ -15,9 +15,12 @@ import { SUMS_FILE, SUMS_SIGNATURE_FILE, sha256Sums } from "../../../../evidence
 import { readJournal } from "../../../../journal/journal.ts";
 import type { LedgerEntry } from "../../../../journal/ledger-chain.ts";
 import { withRequestTarget } from "../../../../measure/fold/old/request-label.ts";
+import type { Message } from "../../../../text/say.ts";
+import { isObject, parseJson } from "../../../../util/json.ts";
 import { version } from "../../../../util/version.ts";
 import { isAmendment } from "../../../runbooks/measure/answers.ts";
-import { redactLines } from "./lines.ts";
+import { filterMessage, PLAIN_FILTER } from "./filter.ts";
+import { type LineRedaction, redactJournal, redactLedgerLine } from "./lines.ts";
 import { type RedactNames, type RedactRules, redactText } from "./rules.ts";
 import type { Tokens } from "./tokens.ts";
 
@@ -25,7 +28,7 @@ import type { Tokens } from "./tokens.ts";
 export const ORIGINAL_SUMS = `original.${SUMS_FILE}`;
 export const ORIGINAL_SIGNATURE = `original.${SUMS_SIGNATURE_FILE}`;
 
-export interface Redaction extends RedactRules {
+export interface Redaction extends RedactRules, Pick<LineRedaction, "ledgerDigest"> {
   readonly tokens: Tokens;
   /** The same in every run of a pack. */
   readonly clusters: Aliases;
@@ -34,7 +37,7 @@ export interface Redaction extends RedactRules {
 /** Letters for the clusters of these runs, in order. Those that outlive a run come first. */
 export function nameClusters(
   folders: readonly string[],
-  { fields, words, tokens }: Omit<Redaction, "names" | "clusters">,
+  { fields, words, tokens }: Pick<Redaction, "fields" | "words" | "tokens">,
 ): Aliases {
   const names = folders
     .flatMap((folder) => {
@@ -110,7 +113,10 @@ function listTargetNames({ target, invocation }: RunStarted): readonly string[] 
  */
 export function redactRun(from: string, to: string, redaction: Redaction): void {
   mkdirSync(to, { recursive: true });
-  const redacted = redactAll(readFileSync(join(from, "events.jsonl"), "utf8"), redaction);
+  const redacted = redactJournal(
+    readFileSync(join(from, "events.jsonl"), "utf8"),
+    lineRules(redaction),
+  );
   writeFileSync(join(to, "events.jsonl"), redacted.text);
   writeFileSync(join(to, DIGESTS_FILE), redacted.digests.map((digest) => `${digest}\n`).join(""));
   const originals = [
@@ -141,21 +147,27 @@ export function redactRun(from: string, to: string, redaction: Redaction): void 
 }
 
 /**
- * The ledger with names and addresses replaced; its chain can be followed by the digests that
- * redacted lines state.
+ * The ledger with only what may leave; its chain can be followed by the digests that redacted lines
+ * state.
  */
 export function redactLedger(text: string, redaction: Redaction): string {
-  return redactAll(text, redaction).text;
+  const rules = lineRules(redaction);
+  return text
+    .split("\n")
+    .flatMap((line) => (isObject(parseJson(line)) ? `${redactLedgerLine(line, rules)}\n` : []))
+    .join("");
 }
 
-function redactAll(
-  text: string,
-  { fields, words, names, tokens }: Redaction,
-): ReturnType<typeof redactLines> {
-  const rules: RedactRules = { fields, words, names };
-  return redactLines(text, {
-    replace: redactText(rules),
-    tokenOf: tokens.tokenOf,
-    dropLostExamples: fields.has("key"),
-  });
+/** A problem of the original ledger, without the names of files and sources. */
+export function redactProblem(problem: Message, { tokens: { tokenOf } }: Redaction): Message {
+  return filterMessage(problem, "masked", { ...PLAIN_FILTER, tokenOf });
+}
+
+function lineRules(redaction: Redaction): LineRedaction {
+  return {
+    replace: redactText(redaction),
+    tokenOf: redaction.tokens.tokenOf,
+    dropLostExamples: redaction.fields.has("key"),
+    ledgerDigest: redaction.ledgerDigest,
+  };
 }

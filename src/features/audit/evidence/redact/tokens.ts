@@ -12,6 +12,8 @@ export interface Disclosure {
 
 export interface Tokens {
   readonly tokenOf: (value: string) => string;
+  /** 64 hex digits in place of a digest that must not leave. */
+  readonly standIn: (digest: string) => string;
   /** Every replaced value, sorted by token, for the owner to keep. */
   readonly disclosures: () => readonly Disclosure[];
 }
@@ -31,6 +33,8 @@ export function makeTokens(secret: string): Tokens {
       known.set(value, { value, salt, token });
       return token;
     },
+    // Another key than the salts', which may be disclosed.
+    standIn: (digest) => hmacSha256(sha256(secret), digest),
     disclosures: () => [...known.values()].sort((a, b) => (a.token < b.token ? -1 : 1)),
   };
 }

@@ -13,8 +13,8 @@ import { sentence } from "../../../../text/layout.ts";
 import { type Language, messageText, say, type Text } from "../../../../text/say.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { sha256 } from "../../../../util/digest.ts";
-import { pathBelow, secretRoot } from "../../../audit/app/private-link.ts";
 import { redact } from "../../../../util/redact.ts";
+import { pathBelow, secretRoot } from "../../../audit/app/private-link.ts";
 import type { PageReader } from "./pages.ts";
 
 export interface ServeOptions {
