@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
 # A database on virtual machines, with no cluster. Put in your own commands, then:
 #   firedrill target add orders --standalone --environment staging
-#   firedrill plan --target standalone:orders --out plan.json database-failover.yaml
+#   firedrill plan --target standalone:orders --out plan.json --set allowDataLoss=true database-failover.yaml
 apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
@@ -11,11 +11,13 @@ spec:
   parameters:
     host: { type: string, default: orders.db.example, description: The address that applications write to. }
     primary: { type: string, default: db-1.example, description: The primary's machine. }
+    allowDataLoss: { type: boolean, default: false, description: "Accept that real writes may be lost. Required, except on a disposable target." }
   probes:
     rows: { type: postgres-ledger, host: "${{ parameters.host }}", database: orders, user: drill, passwordVariable: PGPASSWORD, every: 1s, deadline: 2s }
   objectives:
     - { id: writes-back, rto: 1m, probes: [rows] }
     - { id: rows-kept, rpo: 0 writes, probes: [rows] }
+  guards: { allowDataLoss: "${{ parameters.allowDataLoss }}" }
   method:
     - name: Stop the primary
       drill: command

@@ -11,6 +11,7 @@ spec:
     namespace: { type: string, default: shop, description: The namespace of the Service "api" and the Secret "api-login". }
     selector: { type: string, default: app=api, description: The pods that hold the data. }
     image: { type: string, default: "curlimages/curl:8.11.1", description: An image with sh and curl. }
+    allowDataLoss: { type: boolean, default: false, description: "Accept that real writes may be lost. Required, except on a disposable target." }
   probes:
     rows:
       type: command-ledger
@@ -27,6 +28,7 @@ spec:
   objectives:
     - { id: writes-back, rto: 2m, probes: [rows] }
     - { id: rows-kept, rpo: 0 writes, probes: [rows] }
+  guards: { allowDataLoss: "${{ parameters.allowDataLoss }}" }
   method:
     - drill: pod-kill
       with: { namespace: "${{ parameters.namespace }}", selector: "${{ parameters.selector }}", pods: all, gracePeriod: 1 }

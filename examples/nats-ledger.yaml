@@ -12,6 +12,7 @@ spec:
     selector: { type: string, default: app.kubernetes.io/component=nats, description: The servers' pods. }
     image: { type: string, default: "natsio/nats-box:0.18.0", description: "An image with sh, sed and the nats CLI." }
     stream: { type: string, default: --storage=file --replicas=1, description: The settings of your own streams. }
+    allowDataLoss: { type: boolean, default: false, description: "Accept that real writes may be lost. Required, except on a disposable target." }
   probes:
     rows:
       type: command-ledger
@@ -30,6 +31,7 @@ spec:
   objectives:
     - { id: writes-back, rto: 2m, probes: [rows] }
     - { id: rows-kept, rpo: 0 writes, probes: [rows] }
+  guards: { allowDataLoss: "${{ parameters.allowDataLoss }}" }
   method:
     - drill: pod-kill
       with: { namespace: "${{ parameters.namespace }}", selector: "${{ parameters.selector }}", pods: all, gracePeriod: 1 }

@@ -39,6 +39,7 @@ clusters:
   sources:
     - type: kubeconfig
   # For all clusters: environment, context, playbooks, set, etcdTools, sshSecret, and nodes, autoUndo, ssh, etcd, power and notify as in firedrill.config.yaml.
+  # A fault made through the API, such as a drain or a DNS outage, needs autoUndo or sshSecret.
   defaults: {}
   # By name. Also ownCluster: true, and a backup to restore in each round: a bucket (etcd), velero://… or cnpg://…,
   # alone or as { from: velero://schedule/nightly, maxAge: 2d }.

@@ -12,6 +12,7 @@ metadata:
   cadence: quarterly
   controls: [soc2:A1.3, iso27001:A.5.30, nist-800-53:CP-4]
 spec:
+  target: { type: local }
   requires: { etcd: { members: ">=3" } }
   parameters:
     hold: { type: duration, default: 5s, description: How long the fault stays in. }

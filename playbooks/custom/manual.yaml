@@ -12,6 +12,7 @@ metadata:
   cadence: quarterly
   controls: [soc2:A1.3, iso27001:A.5.30, nist-800-53:CP-4]
 spec:
+  target: { type: local }
   requires: { etcd: { members: ">=3" } }
   parameters:
     answerWithin: { type: duration, default: 10m, description: How long the person has. }

@@ -21,6 +21,7 @@ spec:
     hold: { type: hold, default: auto, description: How long the fault lasts. }
     rto: { type: duration, default: 1m, description: Longest time without writes. }
     rpo: { type: string, default: 0 writes, description: "What may be lost: a number of writes, or a time." }
+    allowDataLoss: { type: boolean, default: false, description: "Accept that the failover may lose real rows. Required, except on disposable clusters." }
     undoAfter: { type: string, default: auto, description: "The longest that the fault may last, such as 5m; keep it within your auto-repair's delay." }
   objectives:
     - id: writes-back
@@ -45,7 +46,7 @@ spec:
         namespace: "${{ parameters.namespace }}"
         selector: "cluster-name=${{ parameters.cluster }},!connection-pooler,application notin (spilo-logical-backup)"
       within: 30s
-  guards: { maxDuration: 20m }
+  guards: { maxDuration: 20m, allowDataLoss: "${{ parameters.allowDataLoss }}" }
   method:
     - name: Take the primary away
       drill: primary-lost

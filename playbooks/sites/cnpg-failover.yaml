@@ -19,6 +19,7 @@ spec:
     rto: { type: duration, default: 15m, description: The limit of customers-back. }
     namespace: { type: string, default: shop, description: The database's namespace at both sites. }
     cluster: { type: string, default: db, description: The name of the Cluster at both sites. }
+    allowDataLoss: { type: boolean, default: false, description: "Accept that the failover may lose real rows. Required, except on disposable clusters." }
     moveTraffic: { type: string, default: ./move-traffic, description: Your program that sends customers to the site in its argument. }
   # Replace the addresses and names from here to the objectives.
   sites:
@@ -56,6 +57,7 @@ spec:
       site: standby
   guards:
     maxDuration: 2h
+    allowDataLoss: ${{ parameters.allowDataLoss }}
   method:
     - name: Cut the site off
       drill: site-outage

@@ -20,6 +20,7 @@ spec:
     namespace: { type: string, default: shop, description: The database's namespace at both sites. }
     pod: { type: string, default: db-0, description: The database's pod at both sites. }
     peer: { type: string, default: "postgresql://replicator@db-peer", description: "How each site reaches the other's database, without a password." }
+    allowDataLoss: { type: boolean, default: false, description: "Accept that the failover may lose real rows. Required, except on disposable clusters." }
     moveTraffic: { type: string, default: ./move-traffic, description: Your program that sends customers to the site in its argument. }
   # Replace the addresses and names from here to the objectives.
   sites:
@@ -86,6 +87,7 @@ spec:
           - ${{ parameters.peer }}
   guards:
     maxDuration: 2h
+    allowDataLoss: ${{ parameters.allowDataLoss }}
   method:
     - name: Cut the site off
       drill: site-outage

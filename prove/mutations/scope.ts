@@ -27,6 +27,7 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
   ],
   guards: [
     "src/runner/guards/*.ts",
+    "src/core/application/sturdy-deployments.ts",
     "src/runner/plan/without-drains.ts",
     "src/core/planning/outages.ts",
     "src/core/etcd/links.ts",

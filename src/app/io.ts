@@ -35,6 +35,8 @@ export interface Io {
   readonly stdin: () => Promise<Uint8Array>;
   /** Standard input is not a terminal, so `ask` would fail. */
   readonly isUnattended?: boolean;
+  /** The process runs in a fleet's pod. */
+  readonly isInFleet?: boolean;
   /** Prompts at the terminal; throws USAGE if there is none. */
   readonly ask: (question: string, signal: AbortSignal) => Promise<string>;
   readonly env: Readonly<Record<string, string | undefined>>;

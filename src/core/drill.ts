@@ -260,6 +260,10 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   readonly deletesObjects?: true;
   /** It makes a change of the team's, which no retry or schedule may repeat. */
   readonly runsOnce?: true;
+  /** It makes a database fail over, which can lose the application's rows. */
+  readonly failsOver?: true;
+  /** With these parameters it runs a program of the team's, although its `needs` don't say so. */
+  readonly runsCommand?: (params: z.output<P>) => boolean;
   /** It finds its victims by lists of all namespaces, so a playbook's `namespaces` confine it. */
   readonly staysInNamespaces?: (params: z.output<P>) => boolean;
   readonly params: P;
@@ -342,6 +346,7 @@ export interface Drill {
   readonly rehearsesBackup: boolean;
   readonly backupOf: "etcd" | "objects" | "database";
   readonly runsOnce: boolean;
+  readonly failsOver: boolean;
   readonly addsObjects: boolean;
   readonly deletesObjects: boolean;
   readonly nodeFault: NodeFault | null;
@@ -361,6 +366,7 @@ export interface BoundDrill {
   readonly alsoNeeds: readonly Capability[];
   readonly permissions: readonly Permission[];
   readonly staysInNamespaces: boolean;
+  readonly runsCommand: boolean;
   readonly backupSubject: string | null;
   readonly siteEffect: SiteEffect | undefined;
   readonly prepare: (context: ReadContext) => Promise<Json>;
@@ -401,6 +407,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
     deletesObjects: spec.deletesObjects === true,
     addsObjects: spec.addsObjects === true,
     runsOnce: spec.runsOnce === true,
+    failsOver: spec.failsOver === true,
     params: spec.params,
     effect: spec.effect,
     undoes: spec.undoes,
@@ -418,6 +425,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
         alsoNeeds: spec.alsoNeeds?.(params) ?? [],
         permissions: spec.permissions?.(params) ?? [],
         staysInNamespaces: spec.staysInNamespaces?.(params) ?? false,
+        runsCommand: spec.runsCommand?.(params) ?? false,
         backupSubject: spec.backupSubject?.(params) ?? null,
         siteEffect: spec.siteEffect?.(params),
         prepare: (context) => spec.prepare(context, params),

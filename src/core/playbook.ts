@@ -214,6 +214,8 @@ export interface Playbook {
   >;
   /** Parameters with `find`, if any. */
   readonly lookups?: readonly Lookup[];
+  /** The pods to kill, if the team didn't name them. Only known once it is fitted to a target. */
+  readonly guessedPods?: { readonly namespace: string; readonly selector: string };
   readonly requires: {
     readonly members: { readonly op: ">=" | "="; readonly count: number } | null;
     readonly etcdVersion: string | null;

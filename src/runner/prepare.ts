@@ -30,7 +30,9 @@ import {
   guardEachCluster,
   guardEachSite,
 } from "./guards/each-site.ts";
+import { checkFailover } from "./guards/failover-guard.ts";
 import type { GuardFinding } from "./guards/finding.ts";
+import { checkFleetUndo } from "./guards/fleet-guard.ts";
 import { checkFreeze } from "./guards/freeze-guards.ts";
 import {
   checkAttended,
@@ -42,6 +44,7 @@ import {
 import { checkPlanLinks } from "./guards/link-guard.ts";
 import { checkMeasurable } from "./guards/measurable.ts";
 import { checkNamespaces } from "./guards/namespace-guards.ts";
+import { checkSpared } from "./guards/spared-guard.ts";
 import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
 import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
@@ -171,6 +174,9 @@ export async function prepareRun(
       signal,
     )),
     ...(await askFeatures((each) => each.checkMethod?.(options, signal))),
+    ...checkFailover(playbook, registry, target),
+    ...(await checkSpared(playbook, target, signal)),
+    ...checkFleetUndo(plan, registry, options.shell),
     checkNeeds(plan),
     ...(await guardEachCluster(
       options,

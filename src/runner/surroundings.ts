@@ -24,6 +24,8 @@ export interface Shell {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** No operator is available to answer a manual step. */
   readonly isUnattended?: boolean;
+  /** It is a fleet's pod, so a guardian dies with the runner. */
+  readonly isInFleet?: boolean;
 }
 
 export interface PlaybookContext {

@@ -28,6 +28,7 @@ function writePlaybook(cli: Cli, params: object, more = ""): string {
 kind: Playbook
 metadata: { name: migrate }
 spec:
+  target: { type: local }
   baseline: 1s
   method: [{ name: Migrate, drill: change, with: ${JSON.stringify(params)} }]
   after: { recoveredFor: 1s, soak: 1s }

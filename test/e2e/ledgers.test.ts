@@ -23,7 +23,7 @@ async function drill(cli: Cli, probe: string, meddle: () => unknown = () => unde
       "",
     ),
   );
-  const { ended, child } = cli.start(["run", "rows.yaml"], {
+  const { ended, child } = cli.start(["run", "--target", "local", "rows.yaml"], {
     cwd: cli.dir,
     env: { SHOP_PASSWORD: PASSWORD },
   });

@@ -17,6 +17,8 @@ kind: Playbook
 metadata: { name: failover, title: The database stops }
 spec:
   environments: [disposable, staging, production]
+  parameters: { allowDataLoss: { type: boolean, default: false } }
+  guards: { allowDataLoss: "\${{ parameters.allowDataLoss }}" }
   baseline: 1s
 ${probes}
   method:
@@ -45,6 +47,7 @@ test("a production target needs a plan, and recover undoes a killed run from ano
   cli.file("failover.yaml", failover("", "60s"));
   expect((await run("target", "add", "orders", "--standalone")).code).toBe(0);
   const target = ["--target", "standalone:orders"];
+  expect((await run("run", "failover.yaml")).code).toBe(2);
   expect((await run("run", ...target, "failover.yaml")).code).toBe(5);
   expect((await run("run", ...target, "leader-crash")).code).toBe(5);
   expect((await run("run", "--target", "cluster:orders", "failover.yaml")).stderr).toContain(
@@ -89,7 +92,7 @@ describe("with PostgreSQL", needs(whyNoPostgres), () => {
   test("a ledger on a standalone host starts no etcd, and its report mentions none", async () => {
     await using cli = tempCli();
     cli.file("failover.yaml", withDataLedger());
-    const ran = await withoutEtcd(cli).run("run", "failover.yaml");
+    const ran = await withoutEtcd(cli).run("run", "--target", "standalone", "failover.yaml");
     expect(ran.code, ran.stdout + ran.stderr).toBe(0);
     expect(cli.record()).toMatchObject({
       run: { target: { type: "standalone" } },

@@ -17,7 +17,7 @@ test("leader-crash with the crash replaced by a no-op is inconclusive, exit 3", 
     )
     .replace("minHold: 6s", "minHold: 2s");
   expect(text).toContain("drill: command");
-  const ended = await cli.run(["run", cli.file("noop.yaml", text)]);
+  const ended = await cli.run(["run", "--target", "local", cli.file("noop.yaml", text)]);
   expect(ended.code, ended.stdout + ended.stderr).toBe(3);
   const record = cli.record();
   expect(record.outcome).toBe("inconclusive");

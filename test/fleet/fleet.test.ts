@@ -17,6 +17,7 @@ import {
   kindKubeconfig,
   kubectlOn,
   PATIENTLY,
+  prepareAutoUndo,
   program,
   pushSnapshot,
   secret,
@@ -135,7 +136,10 @@ describe("a fleet", needs(whyNoFleet), () => {
 
   test("after a pod is killed mid-fault, the next one undoes it, closes its report and retries once", async () => {
     await using lab = await fleetLab(clusterSecret("alpha", await kindKubeconfig("fleet-a")));
-    await lab.install({ playbooks: { run: ["coredns-outage"], set: { hold: "20s" } } });
+    await lab.install({
+      playbooks: { run: ["coredns-outage"], set: { hold: "20s" } },
+      clusters: { defaults: await prepareAutoUndo(lab, "fleet-a") },
+    });
     // A failed attempt at this test may still be undoing its fault.
     await expect.poll(() => dnsReplicas("fleet-a"), PATIENTLY).toBe("2");
     await lab.start();

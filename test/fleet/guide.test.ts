@@ -66,6 +66,7 @@ test(
       file("admin", (await kindKubeconfig("fleet-a")).replace(node, address)),
       "shop",
     );
+    await reader.shell(`mkdir -p ~/.docker; mv ${file("config.json", DOCKER_LOGIN)} ~/.docker`);
     await reader.runBlock("docs/guides/fleet.md", "firedrill rbac", { values: { front: "demo" } });
 
     reader.useCluster(join(dir, "management"), "management");
@@ -75,7 +76,6 @@ test(
         .map((pair) => `${pair.join("=")}\n`)
         .join(""),
     );
-    await reader.shell(`mkdir -p ~/.docker; mv ${file("config.json", DOCKER_LOGIN)} ~/.docker`);
     await reader.runBlock("docs/guides/fleet.md", "kubectl create namespace");
     file("values.yaml", chartValues(`${registry}/firedrill`, lab.url));
     const output = await reader.runBlock("docs/guides/fleet.md", "helm install");

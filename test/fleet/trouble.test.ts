@@ -20,6 +20,7 @@ import {
   PATIENTLY,
   PULL_SECRET,
   playbooks,
+  prepareAutoUndo,
   program,
   pushSnapshot,
   secret,
@@ -36,22 +37,30 @@ async function bothClusterSecrets(): Promise<readonly object[]> {
   ];
 }
 
-const byCommand = (name: string, argv: string, undo: string): string =>
-  playbookYaml(
-    name,
-    `    - { name: fault, drill: command, with: { argv: ${argv}, undo: ${undo}, timeout: 10m }, deadline: 20m }\n`,
-  );
+const HANG = playbookYaml(
+  "hang",
+  '    - { name: fault, drill: command, with: { argv: [sleep, "600"], timeout: 10m }, deadline: 20m }\n',
+);
+
+/** Its undo leaves the file in place. */
+const STUCK = playbookYaml(
+  "stuck",
+  '    - { name: fault, drill: node-command, with: { node: fleet-b-worker, argv: [touch, /run/stuck], undo: ["false"], effect: { argv: [test, -e, /run/stuck] } } }\n',
+);
+
+const NODE_PODS = { nodes: { by: "pod", pullSecret: "registry" } };
+
+function prepareNodePods(): Promise<void> {
+  const metadata = { name: "firedrill-nodes" };
+  const namespace = { apiVersion: "v1", kind: "Namespace", metadata };
+  return apply("fleet-b", metadata.name, namespace, PULL_SECRET);
+}
 
 describe("a fleet in trouble", needs(whyNoFleet), () => {
   beforeAll(deployDemoWorkloads);
 
   test("when no pod comes, the node's own timer undoes the fault; the next pod closes the report", async () => {
-    await apply(
-      "fleet-b",
-      "firedrill-nodes",
-      { apiVersion: "v1", kind: "Namespace", metadata: { name: "firedrill-nodes" } },
-      PULL_SECRET,
-    );
+    await prepareNodePods();
     const stop = playbookYaml(
       "stop",
       "    - { name: fault, drill: kubelet-stop, hold: 20s, deadline: 100s }\n",
@@ -62,7 +71,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
     );
     await lab.install({
       playbooks: { run: ["stop.yaml"], configMap: "drills" },
-      clusters: { defaults: { nodes: { by: "pod", pullSecret: "registry" } } },
+      clusters: { defaults: NODE_PODS },
     });
     await lab.start();
     const kubelet = () =>
@@ -165,6 +174,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
     await using lab = await fleetLab(...(await bothClusterSecrets()));
     await lab.install({
       playbooks: { run: ["coredns-outage", "pod-kill"], set: { hold: "15s" } },
+      clusters: { defaults: await prepareAutoUndo(lab, "fleet-a", "fleet-b") },
       parallelism: 2,
     });
     await lab.start();
@@ -216,7 +226,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
   test("a hung drill ends at its deadline without blocking others, and later silence raises an alarm", async () => {
     await using lab = await fleetLab(
       ...(await bothClusterSecrets()),
-      playbooks({ "hang.yaml": byCommand("hang", '[sleep, "600"]', '["true"]') }),
+      playbooks({ "hang.yaml": HANG }),
     );
     const values = {
       playbooks: { run: ["pod-kill"], configMap: "drills" },
@@ -248,27 +258,28 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
   });
 
   test("a cluster that is left broken stops the fleet", async () => {
+    await prepareNodePods();
     await using lab = await fleetLab(
       ...(await bothClusterSecrets()),
-      playbooks({ "stuck.yaml": byCommand("stuck", '["true"]', '["false"]') }),
+      playbooks({ "stuck.yaml": STUCK }),
     );
     await lab.install({
       playbooks: { run: ["stuck.yaml"], configMap: "drills" },
-      waves: [["alpha"]],
+      clusters: { settings: { beta: NODE_PODS } },
+      waves: [["beta"]],
       continueAfterFailedWave: true,
     });
     await lab.start();
     await lab.ended();
-    expect(await lab.attempts("alpha")).toMatchObject([{ exitCode: 4 }]);
-    expect(await lab.attempts("beta")).toMatchObject([
+    expect(await lab.attempts("beta")).toMatchObject([{ exitCode: 4 }]);
+    expect(await lab.attempts("alpha")).toMatchObject([
       { hasFolder: false, text: expect.stringContaining("was left broken") as string },
     ]);
     expect((await lab.firedrill("overdue")).code).toBe(4);
     await lab.push();
-    await expect.poll(lab.alarms, PATIENTLY).toContain("FiredrillClusterLeftBroken alpha");
+    await expect.poll(lab.alarms, PATIENTLY).toContain("FiredrillClusterLeftBroken beta");
     expect(
-      (await lab.firedrill("recover", "--forget", (await lab.attempts("alpha"))[0]?.run ?? ""))
-        .code,
+      (await lab.firedrill("recover", "--forget", (await lab.attempts("beta"))[0]?.run ?? "")).code,
     ).toBe(0);
     expect((await lab.firedrill("overdue")).code).toBe(1);
   });
@@ -304,6 +315,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
     );
     await lab.install({
       playbooks: { run: ["dns.yaml"], git: { url: git.url, secret: "git" } },
+      clusters: { defaults: await prepareAutoUndo(lab, "fleet-a") },
       approvals: { allowedSigners, operatorKeySecret: "operator", folder: "approvals" },
       parallelism: 3,
     });
@@ -347,7 +359,10 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
           secret: "registry",
         },
       },
-      clusters: { settings: { alpha: { backup: await pushSnapshot(lab, "fleet-a") } } },
+      clusters: {
+        defaults: await prepareAutoUndo(lab, "fleet-a"),
+        settings: { alpha: { backup: await pushSnapshot(lab, "fleet-a") } },
+      },
       alarms: { pushgateway: "" },
     });
     await lab.start();

@@ -4,6 +4,7 @@ export function flagPlaybook(command = "[touch, flag]", effect = "[test, -e, fla
 kind: Playbook
 metadata: { name: flag, title: A flag is set }
 spec:
+  target: { type: local }
   baseline: 1s
   objectives: [{ id: nothing-lost, rpo: 0 writes }]
   after: { recoveredFor: 1s, soak: 1s }

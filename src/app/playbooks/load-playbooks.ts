@@ -218,14 +218,19 @@ export async function fitToTarget(
   signal: AbortSignal,
 ): Promise<Playbook> {
   if (playbook.lookups === undefined) return playbook;
-  const [{ lookUp }, { measurableLimits }, { gentlePace }, { supplyDefaults }, registry] =
-    await Promise.all([
-      import("../../runner/plan/look-up.ts"),
-      import("../../runner/guards/measurable.ts"),
-      import("../../runner/plan/pace.ts"),
-      import("../../runner/plan/supply.ts"),
-      loadRegistry(),
-    ]);
+  const [
+    { findGuessedPods, lookUp },
+    { measurableLimits },
+    { gentlePace },
+    { supplyDefaults },
+    registry,
+  ] = await Promise.all([
+    import("../../runner/plan/look-up.ts"),
+    import("../../runner/guards/measurable.ts"),
+    import("../../runner/plan/pace.ts"),
+    import("../../runner/plan/supply.ts"),
+    loadRegistry(),
+  ]);
   // The guards that follow report API problems and record the attempt in the ledger.
   const keepDefaults = (error: unknown): Readonly<Record<string, string>> => {
     notify(say`could not look up parameters, so their defaults apply: ${errorText(error)}`);
@@ -243,7 +248,7 @@ export async function fitToTarget(
     Object.assign(expected, await loader.lookUp?.(playbook, target, signal).catch(keepDefaults));
   const values = { ...found, ...expected, ...limits };
   const fitted = Object.keys(values).length === 0 ? null : await playbook.withValues?.(values);
-  if (fitted == null) return playbook;
+  if (fitted == null) return { ...playbook, ...findGuessedPods(playbook, {}) };
   const pairs = Object.entries(found).map(([name, value]) => `${name}=${value}`);
   if (pairs.length > 0)
     notify(
@@ -255,7 +260,7 @@ export async function fitToTarget(
       say`raised the limit ${name} from ${written} to ${limit}, because this cluster is probed at a reduced rate; to keep the original limit, set "gentle" to false in the playbook`,
     );
   }
-  return fitted;
+  return { ...fitted, ...findGuessedPods(playbook, found) };
 }
 
 /**

@@ -8,11 +8,11 @@ import { needsNoCluster, specFor } from "./target-spec.ts";
 const NONE: TargetOverrides = { members: undefined, withKubernetes: false };
 const REGISTRY = {
   drills: [
-    { id: "rehearse", needs: ["backup", "command", "operator"], rehearsesBackup: true },
+    { id: "rehearse", needs: ["backup"], rehearsesBackup: true },
     { id: "mixed", needs: ["backup", "etcd"], rehearsesBackup: true },
     ...["command", "etcd", "kubeProcess", "kubelet"].map((id) => ({ id, needs: [id] })),
     { id: "kube", needs: ["etcd", "kube"] },
-  ],
+  ].map((drill) => ({ ...drill, bind: () => ({ runsCommand: false }) })),
   assertions: [],
   probes: [],
 } as unknown as Registry;
@@ -24,6 +24,8 @@ function playbook(drills: string, more: object = {}, requires: object = {}): Pla
     steadyState: [],
     after: { expect: [] },
     probes: [],
+    lifelines: [],
+    guards: { stopWhenTrue: [] },
     objectives: [],
     target: null,
     requires: { members: null, apiServers: null, nodes: null, ...requires },

@@ -4,7 +4,11 @@
 import { createError } from "../../core/errors.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
 import { describeSiteFlags, SITES_TYPE } from "../../core/sites/sites.ts";
-import { onlyRestoresCopies, requiredCapabilities } from "../../core/target/playbook-needs.ts";
+import {
+  onlyRestoresCopies,
+  requiredCapabilities,
+  runsTeamCommands,
+} from "../../core/target/playbook-needs.ts";
 import type { Capability } from "../../core/target/target.ts";
 import type { TargetMaker, TargetOverrides } from "../../core/target/target-type.ts";
 import { requireType, targetTypes } from "../../targets/index.ts";
@@ -26,13 +30,24 @@ export function specFor(
       describeSiteFlags(playbook.sites.map(({ name }) => name)),
       say`see docs/guides/second-site.md`,
     );
-  const chosen =
-    type ??
-    playbook.target?.type ??
-    (needsNoCluster(playbook, registry, overrides) ? "standalone" : targetTypes[0].type);
+  const chosen = type ?? playbook.target?.type ?? chooseType(playbook, registry, overrides);
   const { maker } = requireType({ type: chosen, name: "" });
   checkOverrides(overrides, chosen, maker);
   return maker?.specFor(playbook.target, overrides, needsKubernetes(playbook, registry)) ?? null;
+}
+
+/**
+ * The type for a playbook without a target. Throws USAGE if it has the team's own commands: they
+ * could reach a real system, whose guards a disposable target would skip.
+ */
+function chooseType(playbook: Playbook, registry: Registry, overrides: TargetOverrides): string {
+  const type = needsNoCluster(playbook, registry, overrides) ? "standalone" : targetTypes[0].type;
+  if (!runsTeamCommands(playbook, registry)) return type;
+  throw createError(
+    "USAGE",
+    say`"${playbook.file}" runs your own commands, so it needs a target`,
+    say`name the system that the commands reach: --target cluster:NAME or --target standalone:NAME (see: firedrill target list); if they reach nothing that matters, use --target ${type}`,
+  );
 }
 
 /** Throws USAGE for an override that applies only to another target type. */
@@ -83,8 +98,8 @@ function checkOverrides(
 const WITHOUT_CLUSTER: ReadonlySet<Capability> = new Set(["backup", "command", "operator"]);
 
 /**
- * Whether a playbook can run without a cluster. A playbook with only commands keeps its disposable
- * cluster, because they may be aimed at it.
+ * Whether a playbook can run without a cluster. A playbook with only commands may need one, because
+ * they may be aimed at it.
  */
 export function needsNoCluster(
   playbook: Playbook,

@@ -9,7 +9,7 @@ import { EXIT } from "../../core/outcome.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import { currentName, storedName } from "../../core/playbook-names.ts";
 import { experimentalNotice, playbookStability } from "../../core/stability.ts";
-import { needsOldRelease } from "../../core/target/playbook-needs.ts";
+import { needsOldRelease, runsTeamCommands } from "../../core/target/playbook-needs.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import { defineWord } from "../../playbook/reference/glossary.ts";
 import { readShipped, type Shipped, shippedNames, suggestShipped } from "../../playbook/shipped.ts";
@@ -140,9 +140,11 @@ function listCommands(
       `Run it:                 firedrill run --target kind --upgrade-from ./old --deploy ./chart ${name}`,
       copy,
     ];
+  const needsTarget = playbook.target === null && runsTeamCommands(playbook, registry);
+  const words = needsTarget ? `--target cluster:NAME ${name}` : name;
   return [
-    `See what it would do:   firedrill plan ${name}`,
-    `Run it:                 firedrill run ${name}`,
+    `See what it would do:   firedrill plan ${words}`,
+    `Run it:                 firedrill run ${words}`,
     copy,
   ];
 }

@@ -74,7 +74,7 @@ test("pod-kill never picks a pod that can't be spared", async () => {
 
 test("pod-kill prefers what customers use, and its copy names no sample", async () => {
   const kube = fakeKube();
-  for (const [name, port] of Object.entries({ a: "metrics", b: "redis", c: "http" })) {
+  for (const [name, port] of Object.entries({ a: "metrics", b: "grpc", c: "http", d: "redis" })) {
     const service: Service = {
       metadata: { namespace: "team", name },
       spec: { selector: { app: name }, ports: [{ name: port, port: 1 }] },

@@ -10,7 +10,8 @@ import { say } from "../../text/say.ts";
 
 /**
  * Returns the text of a copy. `header` replaces the line that points to the package's schema. The
- * example owner is dropped.
+ * example owner is dropped. So is a bare local target, which only says that the example's commands
+ * are harmless.
  */
 export async function copyShippedPlaybook(typed: string, header: string): Promise<string> {
   const wanted = defaultFile(typed);
@@ -28,7 +29,8 @@ export async function copyShippedPlaybook(typed: string, header: string): Promis
   const text = await readFile(join(SHIPPED_PLAYBOOKS, `${wanted}.yaml`), "utf8");
   return text
     .replace(/^# yaml-language-server: .*\n/, () => header)
-    .replace(/^ {2}owner: .*/m, "  # owner: your-team");
+    .replace(/^ {2}owner: .*/m, "  # owner: your-team")
+    .replace("  target: { type: local }\n", "");
 }
 
 /** The runbooks that a shipped playbook names. */

@@ -5,6 +5,7 @@ import { loadRegistry } from "../../app/registry.ts";
 import { describedClusters } from "../../app/target/described-clusters.ts";
 import { needsNoCluster } from "../../app/target/target-spec.ts";
 import type { Playbook } from "../../core/playbook.ts";
+import { runsTeamCommands } from "../../core/target/playbook-needs.ts";
 import { CAPABILITIES, type Capability } from "../../core/target/target.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -64,8 +65,10 @@ export async function describeNextSteps(
       ...suggestCommands([path, ...flags]),
     ];
   }
+  const hasCommands = runsTeamCommands(playbook, registry);
   if (
     playbook.target === null &&
+    !hasCommands &&
     needsNoCluster(playbook, registry, { members: undefined, withKubernetes: false })
   )
     return [...toFill, ...suggestCommands([path])];
@@ -75,7 +78,8 @@ export async function describeNextSteps(
   const advice = only === undefined ? [NAME_ADVICE] : [];
   const needsOwnCluster =
     playbook.target === null &&
-    (examples.length > 0 ||
+    (hasCommands ||
+      examples.length > 0 ||
       missingCapability(playbook, registry, { capabilities: WITHOUT_MACHINES }) !== null);
   if (needsOwnCluster) return [...toFill, ...advice, ...suggestCommands(onCluster)];
   return [

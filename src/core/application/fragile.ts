@@ -1,4 +1,4 @@
-// Finds the workloads that a drill on a team's own cluster spares, unless the team names them.
+// Finds the workloads that Firedrill spares wherever it picks pods by itself.
 
 import { z } from "zod";
 import { abbreviateList } from "../../text/lists.ts";
@@ -13,24 +13,31 @@ import type { AppWorkload } from "./workloads.ts";
 /** The reason that losing a pod could cost a workload its data or its only replica. */
 export type Fragility = Exclude<StateSign, "none"> | "one-replica" | "DaemonSet" | "protected";
 
-/** Autoscalers obey these annotations, but the Eviction API doesn't. */
+/**
+ * Autoscalers obey these annotations, but the Eviction API doesn't. A duration such as "4h" counts
+ * even after it has run out, so that a plan and its run spare the same pods.
+ */
 const DO_NOT_EVICT = {
-  "karpenter.sh/do-not-disrupt": "true",
-  "karpenter.sh/do-not-evict": "true",
-  "cluster-autoscaler.kubernetes.io/safe-to-evict": "false",
+  "karpenter.sh/do-not-disrupt": /^(?:true|(?:[\d.]+[a-zµ]+)+)$/,
+  "karpenter.sh/do-not-evict": /^true$/,
+  "cluster-autoscaler.kubernetes.io/safe-to-evict": /^false$/,
 };
 
 export const spareFragileField = z
   .boolean()
   .optional()
   .describe(
-    "With workloads: spare stores, pods that may hold data and single replicas, unless `workloads` has their names. Off by default.",
+    "With workloads: spare stores, pods that may hold data and single replicas, unless `workloads` has their names. On by default, except on a disposable cluster.",
   );
 
 /** Returns why a workload is spared. Undefined if it is sturdy, named, or not selected anyway. */
 export function findFragility(workload: AppWorkload, selected: string): Fragility | undefined {
   const { includes, names } = parseSelection(selected);
-  if (!includes(workload.name) || names(workload.name)) return undefined;
+  return includes(workload.name) && !names(workload.name) ? judgeFragility(workload) : undefined;
+}
+
+/** Returns why Firedrill never picks a pod of this workload by itself. Undefined if it may. */
+export function judgeFragility(workload: AppWorkload): Fragility | undefined {
   const sign = findStateSign(workload);
   if (sign !== "none") return sign;
   const { controller, pods } = workload;
@@ -39,7 +46,9 @@ export function findFragility(workload: AppWorkload, selected: string): Fragilit
   const desired = controller && readWorkloadStatus(controller.kind, controller.object).desired;
   if (Math.min(pods.length, desired ?? Infinity) < 2) return "one-replica";
   const isProtected = pods.some(({ metadata }) =>
-    Object.entries(DO_NOT_EVICT).some(([name, value]) => metadata.annotations?.[name] === value),
+    Object.entries(DO_NOT_EVICT).some(([name, value]) =>
+      value.test(metadata.annotations?.[name] ?? ""),
+    ),
   );
   return isProtected ? "protected" : undefined;
 }

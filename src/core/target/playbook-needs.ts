@@ -3,6 +3,7 @@ import { withoutLimit } from "../limits.ts";
 import type { Playbook, Registry } from "../playbook.ts";
 import { stepExpectations } from "../playbook.ts";
 import type { ProbeSpec, ProgramPod } from "../probe.ts";
+import { STEP_KINDS } from "../step-kinds.ts";
 import type { Capability, TargetFacts } from "./target.ts";
 
 export interface PartNeeds {
@@ -42,6 +43,31 @@ export function requiredCapabilities(playbook: Playbook, registry: Registry): re
           : [{ part: "probe", id: probe.type, needs: ["kube"] }],
       ),
   ];
+}
+
+const OWN_ACTIONS: ReadonlySet<Capability> = new Set(["command", "nodeCommand", "operator"]);
+
+/**
+ * Whether the team's own commands are part of it, run by Firedrill or by a person. Those can reach
+ * any system, not only the target.
+ */
+export function runsTeamCommands(playbook: Playbook, registry: Registry): boolean {
+  const { method, probes, lifelines, steadyState, guards } = playbook;
+  const withWatchers = {
+    ...playbook,
+    probes: [...probes, ...lifelines],
+    steadyState: [...steadyState, ...guards.stopWhenTrue],
+  };
+  return (
+    requiredCapabilities(withWatchers, registry).some(({ needs }) =>
+      needs.some((need) => OWN_ACTIONS.has(need)),
+    ) ||
+    method.some((step) =>
+      step.kind === "drill"
+        ? registry.drills.find(({ id }) => id === step.drill)?.bind(step.with).runsCommand
+        : STEP_KINDS[step.kind].isOpaque,
+    )
+  );
 }
 
 export function programPod(

@@ -89,7 +89,8 @@ async function pickPlaces(context: ReadContext, wanted: Wanted): Promise<readonl
     return [{ node, namespace, pod: name, container }];
   }
   const found = await readApplication(requireKube(context), workloads, context.signal, wanted);
-  const picked = wanted.spareFragile === true ? spareFragile(found, workloads).sturdy : found;
+  const spares = wanted.spareFragile ?? context.target.environment !== "disposable";
+  const picked = spares ? spareFragile(found, workloads).sturdy : found;
   return picked.flatMap((workload) =>
     pickRestedPod(workload, context).map(({ metadata, spec }) => ({
       node: spec?.nodeName ?? "",

@@ -85,7 +85,8 @@ const guards = z.strictObject({
     .default(false)
     .meta({ description: "Allows the playbook to break quorum." }),
   allowDataLoss: z.boolean().default(false).meta({
-    description: "The playbook may lose acknowledged writes, as a restore from a snapshot does.",
+    description:
+      "The playbook may lose acknowledged writes, as a restore from a snapshot does. Outside disposable targets, a database's failover needs this too.",
   }),
   allowApiOutage: z
     .boolean()

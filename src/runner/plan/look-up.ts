@@ -1,10 +1,11 @@
-// Finds values for a playbook's `find` parameters. The choice depends on names and specs only, so
+// Finds values for a playbook's `find` parameters. The choice doesn't depend on what is ready, so
 // that a run finds what its plan found.
 
+import { listSturdyDeployments } from "../../core/application/sturdy-deployments.ts";
 import type { Findable, Lookup } from "../../core/findable.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { type Conventions, readConventions } from "../../core/kube/distributions.ts";
-import { type Node, objectName } from "../../core/kube/objects.ts";
+import { type Node, objectName, type Workload } from "../../core/kube/objects.ts";
 import {
   type FoundWorkload,
   isSystemNamespace,
@@ -13,9 +14,12 @@ import {
   WORKLOAD_KINDS,
 } from "../../core/kube/workload-status.ts";
 import { patientKube } from "../../core/patient-kube.ts";
+import type { Playbook } from "../../core/playbook.ts";
 
 type Values = Readonly<Partial<Record<Findable, string | undefined>>>;
 
+/** The default of shipped playbooks, which their copies keep until the team edits it. */
+const EXAMPLE_SELECTOR = "app=web";
 const ZONE_LABEL = "topology.kubernetes.io/zone";
 
 /**
@@ -39,7 +43,7 @@ export async function lookUp(
     ? (await readConventions(kube, signal)).dns
     : null;
   const found: Values = {
-    ...findApp(workloads, current, given),
+    ...(await findApp(kube, workloads, { current, given }, signal)),
     "workloads.namespace": findNamespace(workloads, current["workloads.namespace"]),
     "zone.selector": await findZone(kube, current["zone.selector"], signal),
     ...(dns === null ? {} : findDns(workloads, dns, current, given)),
@@ -50,6 +54,20 @@ export async function lookUp(
       return isSet || better === value ? [] : [[parameter, better]];
     }),
   );
+}
+
+/** The selector is a guess if it was looked up, or is still the example. */
+export function findGuessedPods(
+  { lookups = [] }: Playbook,
+  found: Readonly<Record<string, string>>,
+): Pick<Playbook, "guessedPods"> {
+  const [namespace, selector] = ["app.namespace", "app.selector"].map((wanted) =>
+    lookups.find(({ find }) => find === wanted),
+  );
+  if (namespace === undefined || selector === undefined || selector.isSet) return {};
+  if (!(selector.parameter in found) && selector.value !== EXAMPLE_SELECTOR) return {};
+  const read = ({ parameter, value }: Lookup): string => found[parameter] ?? value;
+  return { guessedPods: { namespace: read(namespace), selector: read(selector) } };
 }
 
 function matchWorkloads(
@@ -74,38 +92,34 @@ function matchWorkloads(
 }
 
 function labelPairs(labels: Labels = {}): readonly string[] {
-  return Object.entries(labels)
-    .map(([key, value]) => `${key}=${value}`)
-    .toSorted();
+  return Object.entries(labels).map(([key, value]) => `${key}=${value}`);
 }
 
 function isSystem({ object }: FoundWorkload): boolean {
   return isSystemNamespace(object.metadata.namespace);
 }
 
-/**
- * A drill may kill this one's pods, so a selector is only ever guessed for a Deployment with a
- * replica to spare.
- */
-function findApp(workloads: readonly FoundWorkload[], current: Values, given: Values): Values {
+/** A drill may kill the pods of a selector, so one is only guessed for a sturdy Deployment. */
+async function findApp(
+  kube: KubeClient,
+  workloads: readonly FoundWorkload[],
+  { current, given }: { readonly current: Values; readonly given: Values },
+  signal: AbortSignal,
+): Promise<Values> {
   if (matchWorkloads(workloads, "app", current).length > 0) return {};
-  const apps = matchWorkloads(workloads, "app", given).filter(
-    (each) =>
-      each.kind === "deployments" && (given["app.namespace"] !== undefined || !isSystem(each)),
-  );
-  const replicated = apps.find(
-    ({ object: { spec } }) =>
-      (spec?.replicas ?? 1) > 1 && (spec?.selector?.matchExpressions ?? []).length === 0,
-  );
-  const app = (
-    replicated ?? (current["app.selector"] === given["app.selector"] ? apps[0] : undefined)
-  )?.object;
-  if (app === undefined) return {};
-  return {
-    "app.namespace": app.metadata.namespace,
-    "app.name": app.metadata.name,
-    "app.selector": labelPairs(app.spec?.selector?.matchLabels).join(","),
-  };
+  const apps = matchWorkloads(workloads, "app", given)
+    .filter((each) => each.kind === "deployments")
+    .filter((each) => given["app.namespace"] !== undefined || !isSystem(each))
+    .map(({ object }) => object);
+  const describe = (app: Workload | undefined): Values => ({
+    "app.namespace": app?.metadata.namespace,
+    "app.name": app?.metadata.name,
+  });
+  if (current["app.selector"] === given["app.selector"])
+    return describe(apps.find(({ spec }) => (spec?.replicas ?? 1) > 1) ?? apps[0]);
+  const sturdy = await listSturdyDeployments(kube, workloads, signal);
+  const app = sturdy.find(({ object }) => apps.includes(object));
+  return { ...describe(app?.object), "app.selector": app?.selector };
 }
 
 /** The namespace is only watched, so system workloads are acceptable if there are no others. */

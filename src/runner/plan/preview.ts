@@ -17,12 +17,15 @@ import {
   guardEachCluster,
   guardEachSite,
 } from "../guards/each-site.ts";
+import { checkFailover } from "../guards/failover-guard.ts";
 import type { GuardFinding } from "../guards/finding.ts";
+import { checkFleetUndo } from "../guards/fleet-guard.ts";
 import { checkFreeze } from "../guards/freeze-guards.ts";
 import { checkBlastRadius, checkNeeds } from "../guards/guards.ts";
 import { checkPlanLinks } from "../guards/link-guard.ts";
 import { checkMeasurable } from "../guards/measurable.ts";
 import { checkNamespaces } from "../guards/namespace-guards.ts";
+import { checkSpared } from "../guards/spared-guard.ts";
 import { checkTarget } from "../guards/target-guards.ts";
 import { planProgramPods } from "../measuring/program-pods.ts";
 import { previewServiceProbes } from "../measuring/service-probes.ts";
@@ -93,6 +96,9 @@ export async function previewRun(
       signal,
     )),
     ...(await askFeatures((each) => each.checkMethod?.(request, signal))),
+    ...checkFailover(playbook, registry, target),
+    ...(await checkSpared(playbook, target, signal)),
+    ...checkFleetUndo(plan, registry, request.shell),
     checkNeeds(plan),
     ...checkFreeze(target, wallNow(), plan.longestMs ?? 0),
     ...(await checkCredentials(target, wallNow(), plan.longestMs ?? 0)),

@@ -251,6 +251,20 @@ export async function fleetLab(...objects: readonly object[]): Promise<FleetLab>
   };
 }
 
+/** Prepares these clusters for auto-undo pods that restore DNS, and returns the chart's setting. */
+export async function prepareAutoUndo(
+  lab: FleetLab,
+  ...clusters: readonly string[]
+): Promise<object> {
+  const account = ["--auto-undo", "undo", "--service-account", "undo/runner"];
+  const roles = await lab.firedrill("rbac", "workloads/dns-outage", ...account);
+  for (const cluster of clusters) {
+    await kubectlOn(cluster, ["apply", "-f", "-"], roles.stdout);
+    await apply(cluster, "undo", PULL_SECRET);
+  }
+  return { autoUndo: { namespace: "undo", serviceAccount: "runner", pullSecret: "registry" } };
+}
+
 /** Uploads a fresh snapshot of the cluster's etcd and returns the URL of its prefix. */
 export async function pushSnapshot({ cli, url }: FleetLab, cluster: string): Promise<string> {
   const tls = ["cacert=ca.crt", "cert=server.crt", "key=server.key"].map(

@@ -70,7 +70,6 @@ export interface ExerciseOptions extends Display, ApprovalFiles, TargetChoice {
   readonly restart?: boolean;
   /** Asks before each drill. */
   readonly step?: boolean;
-  readonly isInFleet?: boolean;
   /** Deadline by which every fault is undone. */
   readonly until?: Date | undefined;
 }
@@ -126,7 +125,7 @@ export async function runExercise(
     operator: options.operator ?? io.user,
     registry: await loadRegistry(),
     // A fleet's pod has only the fleet's key.
-    signer: exerciseSigner(io, options.keyFile, options.isInFleet === true ? null : exercise.brief),
+    signer: exerciseSigner(io, options.keyFile, io.isInFleet === true ? null : exercise.brief),
     language,
     notify: (text) => emit(io, { type: "progress", text, language }),
   };
@@ -270,7 +269,7 @@ async function admit(session: Session, target: Target): Promise<Admitted> {
   const playbooks = await loadUnchanged(session, target);
   // The rest of an exercise stays blind after its last runbook.
   if (options.blind === true && !isContinued) requireBlindable([...playbooks.values()]);
-  if (options.isInFleet === true) {
+  if (io.isInFleet === true) {
     refusePeopleInFleet([...playbooks.values()]);
     refuseRepeatedChange([...playbooks.values()], await loadRegistry(), say`a fleet`);
   }

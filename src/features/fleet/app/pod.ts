@@ -63,7 +63,11 @@ export function openPod(io: Io, file: string): FleetPod {
     playbooks,
     credentials: join(io.cwd, "credentials"),
   };
-  return { fleet, ...places, io: { ...io, cwd: playbooks, user: `fleet ${fleet.name}` } };
+  return {
+    fleet,
+    ...places,
+    io: { ...io, cwd: playbooks, user: `fleet ${fleet.name}`, isInFleet: true },
+  };
 }
 
 /** Reads an environment variable that the chart sets. */

@@ -170,7 +170,6 @@ async function runSavedExercise(
       ...files,
       reportsDir: resolveReportsDir(io, undefined),
       language,
-      isInFleet: true,
       display: print.exerciseDisplay,
     }),
     files,

@@ -5,18 +5,20 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type MemoryTarget, memoryTarget } from "../../../../test/support/memory-target.ts";
 import { captureIo, invokeCli } from "../../../../test/support/run-cli.ts";
+import type { AutoUndo } from "../../../core/plan.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { readLedger } from "../../../evidence/ledger/read.ts";
 import { ENGLISH } from "../../../text/say.ts";
 import { listExercises } from "../../exercises/journal/exercise-journal.ts";
+import { openPod } from "../app/pod.ts";
 import { runPlaybooks } from "../app/run-playbooks.ts";
 import { fleetPrinter } from "../cli/print.ts";
 import type { FleetCluster } from "../clusters.ts";
 import { PLAN_FILE } from "../credentials.ts";
-import type { Fleet } from "../settings.ts";
 
 let cwd: string;
 let memory: MemoryTarget;
+let autoUndo: AutoUndo;
 let environment: Target["environment"];
 /** The answers of the next health checks; healthy once they are used up. */
 let health: boolean[];
@@ -28,6 +30,7 @@ vi.mock("../../../app/target/open-target.ts", async (original) => ({
     name: "shop",
     throwAway: false,
     environment,
+    autoUndo: async () => autoUndo,
   }),
 }));
 vi.mock("../../../runner/health.ts", () => ({
@@ -58,6 +61,7 @@ beforeEach(() => {
   cwd = mkdtempSync(join(tmpdir(), "fd-fleet-"));
   mkdirSync(join(cwd, "credentials"));
   [memory, environment, health] = [memoryTarget(), "staging", []];
+  autoUndo = { nodes: ["m1"], guardian: [] };
   const spec = `
   environments: [staging, production]
   probes: {}
@@ -70,21 +74,23 @@ beforeEach(() => {
 afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
 function drill(run = ["one.yaml", "two.yaml"]): Promise<void> {
-  const settings = {
-    clusters: { settings: {}, defaults: {} },
-    playbooks: { run, set: {} },
+  const spec = {
+    name: "weekly",
+    namespace: "drills",
+    image: "firedrill",
+    reports: "s3://drills",
+    clusters: { sources: [{ type: "kubeconfig" }] },
+    playbooks: { run },
     approvals: { allowedSigners: "signers" },
+    deadlines: { clusterMinutes: 1, roundMinutes: 1 },
+    overdueAfter: { drill: "8d", backup: "35d" },
   };
-  const places = {
-    mounts: cwd,
-    source: cwd,
-    playbooks: cwd,
-    credentials: join(cwd, "credentials"),
-  };
+  const settings = { apiVersion: "firedrill.dev/v1", kind: "Fleet", spec };
+  writeFileSync(join(cwd, "fleet.yaml"), JSON.stringify(settings, null, 1));
+  const opened = openPod(captureIo(cwd).io, "fleet.yaml");
   const pod = {
-    ...places,
-    fleet: settings as Fleet,
-    io: captureIo(cwd).io,
+    ...opened,
+    io: { ...opened.io, cwd },
     language: ENGLISH,
     print: fleetPrinter(ENGLISH),
   };
@@ -142,4 +148,32 @@ test("a pod runs only the saved plan on a production cluster", async () => {
   );
   await drill();
   expect(outcomes()).toEqual(["two passed"]);
+});
+
+test.each(["staging", "disposable"] as const)(
+  "on %s, a pod refuses a fault that only its own guardian could undo",
+  async (kind) => {
+    [environment, autoUndo] = [kind, { nodes: [], guardian: ["process.start"] }];
+    await drill(["one.yaml"]);
+    expect(outcomes()).toEqual(["one refused"]);
+  },
+);
+
+test("an approved plan doesn't lift that refusal, which only a fleet has", async () => {
+  [environment, autoUndo] = ["production", { nodes: [], guardian: ["process.start"] }];
+  const out = ["--out", join("credentials", PLAN_FILE)];
+  const planned = await invokeCli(cwd, "plan", "--target", "cluster:shop", ...out, "two.yaml");
+  await drill();
+  expect([planned.code, outcomes()]).toEqual([0, ["two refused"]]);
+});
+
+test("a pod runs no exercise that holds such a fault", async () => {
+  autoUndo = { nodes: [], guardian: ["process.start"] };
+  write(
+    "suite",
+    "Suite",
+    "\n  exercise: { scenario: A rack fails }\n  playbooks: [one.yaml, two.yaml]",
+  );
+  await drill(["suite.yaml"]);
+  expect(listExercises(join(cwd, "reports"))).toEqual([]);
 });

@@ -26,6 +26,7 @@ export const backupRehearsal = defineDrill({
   blastRadius: "none",
   restoresBackup: true,
   backupSubject: snapshotSubject,
+  runsCommand: ({ fetch = "" }) => fetch !== "",
   params: z.strictObject({
     ...snapshotFields,
     apiServer: z

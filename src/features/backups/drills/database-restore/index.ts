@@ -19,6 +19,7 @@ export const databaseRestore = defineDrill({
   restoresBackup: true,
   backupOf: "database",
   backupSubject: ({ from, database = "" }) => `${backupSubject(from)} ${database}`.trim(),
+  runsCommand: ({ from, fetch = "" }) => fetch !== "" || from.startsWith("command:"),
   params: z.strictObject({
     from: z
       .string()

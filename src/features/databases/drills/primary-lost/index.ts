@@ -68,6 +68,7 @@ export function primaryLost(faultDrills: Readonly<Record<Params["how"], Drill>>)
     needs: ["kube"],
     blastRadius: "minority",
     goal: "survive",
+    failsOver: true,
     params,
     effect: "As for pod-kill, dependency-outage, or node-offline with how: cut.",
     undoes:

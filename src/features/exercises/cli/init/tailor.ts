@@ -1,14 +1,15 @@
 // Fits the starter drills on workloads to what the cluster runs. Read-only.
+import {
+  listSturdyDeployments,
+  type SturdyDeployment,
+} from "../../../../core/application/sturdy-deployments.ts";
 import { getPath } from "../../../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { drainFilter } from "../../../../core/kube/eviction/drain-filter.ts";
-import { selectorMatches } from "../../../../core/kube/label-selector.ts";
-import { type Node, objectName, type Pod, type Service } from "../../../../core/kube/objects.ts";
+import { type Node, objectName, type Pod, type Workload } from "../../../../core/kube/objects.ts";
 import { isPodHealthy } from "../../../../core/kube/pod-status.ts";
 import { isExposed, isForMetrics, toBackend } from "../../../../core/kube/service-purpose.ts";
-import { selectsLabels } from "../../../../core/kube/service-selector.ts";
 import {
-  type FoundWorkload,
   isSystemNamespace,
   listWorkloads,
   WORKLOAD_KINDS,
@@ -21,7 +22,7 @@ import {
   toPlacedPod,
 } from "../../../../core/target/placement.ts";
 import { say, type Text } from "../../../../text/say.ts";
-import { orUnknown } from "../../../../util/attempt.ts";
+import { compareText } from "../../../../util/compare.ts";
 
 export interface Tailored {
   readonly text: string;
@@ -37,64 +38,33 @@ export type Tailor = (
 
 /** Picks a Deployment that can spare a pod, and prefers one that customers use. */
 export const tailorPodKill: Tailor = async (text, { kube }, signal) => {
-  const [workloads, services] = await Promise.all([
-    listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal),
-    // Services only rank the candidates, and a role for pod-kill need not list them.
-    orUnknown(kube.list<Service>("services", {}, signal)),
-  ]);
-  const ranked = workloads
-    .filter((each) => canSparePod(each) && hasOwnSelector(each, workloads))
-    .map((each) => ({ app: each.object, rank: rankAudience(each, services?.items ?? []) }))
-    .toSorted((a, b) => b.rank - a.rank || (objectName(a.app) < objectName(b.app) ? -1 : 1));
+  const workloads = await listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal);
+  const ranked = (await listSturdyDeployments(kube, workloads, signal))
+    .filter(({ object }) => isReadyApp(object))
+    .map((each) => ({ ...each, rank: rankAudience(each) }))
+    .toSorted((a, b) => b.rank - a.rank || compareText(objectName(a.object), objectName(b.object)));
   if (ranked.length === 0)
     return {
-      reason: say`no Deployment outside the system namespaces has two or more replicas, all ready, and labels of its own; scale one up, or name the pods in a copy: firedrill init --from workloads/pod-loss`,
+      reason: say`no Deployment outside the system namespaces has two or more ready replicas, labels of its own, no data and no annotation against eviction; name the pods in a copy: firedrill init --from workloads/pod-loss`,
     };
-  const versions = ranked.map(({ app, rank }) => {
-    const labels = Object.entries(app.spec?.selector?.matchLabels ?? {});
-    const selector = labels
-      .map((pair) => pair.join("="))
-      .toSorted()
-      .join(",");
-    const set = { namespace: app.metadata.namespace ?? "", selector };
+  const versions = ranked.map(({ object, selector, rank }) => {
+    const set = { namespace: object.metadata.namespace ?? "", selector };
     return { set, text: withDefaults(rank > 0 ? probeOwnServices(text) : text, set) };
   });
   return { versions };
 };
 
-function canSparePod({ kind, object: { metadata, spec, status } }: FoundWorkload): boolean {
-  const wanted = spec?.replicas ?? 1;
+function isReadyApp({ metadata, spec, status }: Workload): boolean {
   return (
-    kind === "deployments" &&
     !isSystemNamespace(metadata.namespace) &&
-    wanted > 1 &&
-    (status?.availableReplicas ?? 0) >= wanted
-  );
-}
-
-/** A selector that also matches another workload could kill that one's only pod. */
-function hasOwnSelector({ object }: FoundWorkload, all: readonly FoundWorkload[]): boolean {
-  const { matchLabels = {} } = object.spec?.selector ?? {};
-  return (
-    Object.keys(matchLabels).length > 0 &&
-    !all.some(
-      ({ object: other }) =>
-        other !== object &&
-        other.metadata.namespace === object.metadata.namespace &&
-        selectorMatches({ matchLabels }, other.spec?.template?.metadata?.labels),
-    )
+    (status?.availableReplicas ?? 0) >= (spec?.replicas ?? 1)
   );
 }
 
 /** Counts the signs that customers use the workload. Zero without a Service for clients. */
-function rankAudience({ object }: FoundWorkload, services: readonly Service[]): number {
-  const template = object.spec?.template;
-  const own = services.filter(
-    (service) =>
-      service.metadata.namespace === object.metadata.namespace &&
-      selectsLabels(service.spec?.selector, template?.metadata?.labels) &&
-      !isForMetrics(service, toBackend(getPath(template, "spec"))),
-  );
+function rankAudience({ object, services }: SturdyDeployment): number {
+  const backend = toBackend(getPath(object.spec?.template, "spec"));
+  const own = services.filter((service) => !isForMetrics(service, backend));
   const isWeb = own
     .flatMap(({ spec }) => spec?.ports ?? [])
     .some(({ name, port }) => port === 80 || name === "http" || name === "web");

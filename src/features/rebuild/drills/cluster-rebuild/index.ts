@@ -37,6 +37,7 @@ export const clusterRebuild = defineDrill({
   blastRadius: "none",
   restoresBackup: true,
   backupSubject: snapshotSubject,
+  runsCommand: ({ fetch = "" }) => fetch !== "",
   params: z.strictObject({
     ...snapshotFields,
     kit: z
