@@ -57,13 +57,15 @@ export async function cleanUpRun(
   for (const each of listClusters(target)) {
     const own = ownLeftovers(each, run.run, findRunStarted(events)?.canaryNamespace ?? null);
     const pods = await probingPodLeftovers(each, run.run, budget.signal);
-    await performOpsWithRetries(
+    const failures = await performOpsWithRetries(
       { ...context, target: each },
       "-",
       "cleanup",
       [...own, ...pods, ...sharedPodLeftovers(run.podOwner)],
       budget.signal,
     );
+    // The scan decides whether anything is left, but only this says why.
+    for (const failure of failures) options.onProgress(reasonText(failure));
   }
 }
 

@@ -1,7 +1,8 @@
 // Opens an existing cluster as a target, from its profile or from what this home remembers.
 
 import { mkdir } from "node:fs/promises";
-import { createError, recodeError } from "../../core/errors.ts";
+import { readKubeconfig } from "../../clients/kube/config.ts";
+import { createError, isTransient, recodeError } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
@@ -85,7 +86,7 @@ export async function openFromRead(
       layout: detectLayout(firstRead.api, dir),
       machines: workers?.machines ?? machines.map(({ machine }) => machine),
       workers,
-      kube: kubeAccess(profile, firstRead),
+      kube: await kubeAccess(profile, firstRead),
       ...(profile.etcd === null ? {} : { etcd: profile.etcd }),
       apiPorts: request.apiPorts,
       environment: rules.environment,
@@ -153,9 +154,18 @@ async function requireAccess(
     throw firstRead.apiProblem ?? createError("KUBE_UNREACHABLE", say`cluster:${name} has no API`);
 }
 
-function kubeAccess({ kube }: Profile, firstRead: FirstRead): OpenClusterOptions["kube"] {
+/** Falls back to a control plane node's kubeconfig, which is always valid for this cluster. */
+export async function kubeAccess(
+  { kube }: Pick<Profile, "kube">,
+  firstRead: FirstRead,
+): Promise<OpenClusterOptions["kube"]> {
   if (kube === null) return null;
-  return { ...kube, ...(isUsable(firstRead) ? {} : OWN_KUBECONFIG), front: firstRead.front ?? "" };
+  const front = firstRead.front ?? "";
+  if (isUsable(firstRead)) return { ...kube, front };
+  // A load balancer's address is often in no certificate, and only the user's file says so.
+  const theirs = await orUnknown(readKubeconfig(kube));
+  const serverName = theirs?.server === front ? theirs.tlsServerName : null;
+  return { kubeconfig: null, context: null, front, serverName };
 }
 
 function ruleFields(
@@ -233,12 +243,17 @@ async function requireMachines(
   );
 }
 
-/** Falls back to a control plane node's kubeconfig, which is always valid for this cluster. */
-const OWN_KUBECONFIG = { kubeconfig: null, context: null };
-
-/** Whether the user's kubeconfig points to this cluster, even if its API is down. */
+/**
+ * Whether the user's kubeconfig points to this cluster, even if its API is down. k3s answers with
+ * 503 while it resets etcd, and an API server without etcd answers with 500.
+ */
 function isUsable({ apiProblem, machines }: FirstRead): boolean {
-  return apiProblem === null || apiProblem.code === "KUBE_UNREACHABLE" || machines.length === 0;
+  return (
+    apiProblem === null ||
+    apiProblem.code === "KUBE_UNREACHABLE" ||
+    isTransient(apiProblem) ||
+    machines.length === 0
+  );
 }
 
 function isWrongMachine({ problem }: CheckedMachine): boolean {

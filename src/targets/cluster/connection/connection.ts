@@ -47,6 +47,8 @@ export interface KubeEndpoint {
   readonly kubeconfig: string | null;
   /** Null uses the kubeconfig's current context. */
   readonly context: string | null;
+  /** The name in the front's certificate, for the admin kubeconfig. */
+  readonly serverName?: string | null;
 }
 
 export interface ClusterAccessOptions {
@@ -246,7 +248,7 @@ async function caFingerprint(
 }
 
 async function adminKubeconfig(
-  { name, relayed, layout: { paths } }: ClusterAccessOptions,
+  { name, kube, relayed, layout: { paths } }: ClusterAccessOptions,
   clusterApiUrl: string,
   files: NodeFiles,
   folder: string,
@@ -264,7 +266,8 @@ async function adminKubeconfig(
   if (ca !== undefined && cert !== undefined && key !== undefined) {
     const file = join(folder, "admin.kubeconfig");
     // Only kind is relayed, whose certificates name localhost but not always 127.0.0.1.
-    const alias = relayed === undefined ? {} : { serverName: "localhost" };
+    const serverName = relayed === undefined ? kube?.serverName : "localhost";
+    const alias = serverName == null ? {} : { serverName };
     writeFileAtomic(file, kubeconfigText({ name, server: clusterApiUrl, ca, cert, key, ...alias }));
     return file;
   }
