@@ -71,18 +71,14 @@ test("a removed line breaks the chain", () => {
   expect(readJournal(file).problem).toEqual(say`line ${2} breaks the journal's hash chain`);
 });
 
-test("a half-written last line is reported, and continuing truncates it and keeps the chain intact", () => {
+test("a half-written last line is reported, and a damaged journal is never continued or cut", () => {
   const file = writeJournal();
   truncateSync(file, statSync(file).size - 5);
-  const read = readJournal(file);
+  const [read, { size }] = [readJournal(file), statSync(file)];
   expect(read.problem).toEqual(say`line ${3} is half-written`);
   expect(read.events).toHaveLength(2);
-  const again = continueJournal(file, monoMs(), () => undefined);
-  again.append(note("three"));
-  again.append({ type: "run.sealed", data: { events: 3 } });
-  again.close();
-  const continued = readJournal(file);
-  expect([continued.problem, continued.sealed, continued.events.length]).toEqual([null, true, 4]);
+  expect(() => continueJournal(file, monoMs(), () => undefined)).toThrow("damaged");
+  expect(statSync(file).size).toBe(size);
 });
 
 test("an unchained line after the seal is detected", () => {

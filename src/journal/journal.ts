@@ -13,6 +13,7 @@ import {
   readFileSync,
   readSync,
   rmSync,
+  statSync,
   writeFileSync,
   writeSync,
 } from "node:fs";
@@ -55,6 +56,10 @@ const DURABLE: ReadonlySet<EventBody["type"]> = new Set<EventBody["type"]>([
   "run.finished",
   "run.sealed",
 ]);
+
+export function isDurable({ type }: Pick<EventBody, "type">): boolean {
+  return DURABLE.has(type);
+}
 
 export interface Journal {
   readonly file: string;
@@ -105,18 +110,17 @@ export function createJournal(
   return open({ file, anchorMs, seq: 0, head: CHAIN_START, size: 0 }, "ax+", onEvent);
 }
 
-/** Continues a journal that another process left, after truncating a torn last line. */
+/** Continues an intact journal that another process left. salvage.ts handles a damaged one. */
 export function continueJournal(
   file: string,
   anchorMs: number,
   onEvent: (event: RunEvent) => void,
 ): Journal {
-  const read = readJournal(file);
-  return open(
-    { file, anchorMs, seq: read.events.length, head: read.head, size: read.wholeBytes },
-    "r+",
-    onEvent,
-  );
+  const { events, head, problem } = readJournal(file);
+  if (problem !== null)
+    throw createError("JOURNAL_DAMAGED", say`the journal is damaged or incomplete: ${problem}`);
+  const { size } = statSync(file);
+  return open({ file, anchorMs, seq: events.length, head, size }, "r+", onEvent);
 }
 
 /**
@@ -151,7 +155,6 @@ function open(
   let handle: number;
   try {
     handle = openSync(start.file, flags, 0o600);
-    ftruncateSync(handle, start.size);
     fsyncFolder(dirname(start.file));
   } catch (error) {
     throw unwritableError(start.file, error);
@@ -239,13 +242,10 @@ export interface JournalRead<Event = RunEvent> {
   readonly problem: Message | null;
   /** The last line is `run.sealed` and counts the lines before it. */
   readonly sealed: boolean;
-  /** Bytes in the valid lines, excluding a torn last line. */
-  readonly wholeBytes: number;
 }
 
 /**
- * Reads a journal and checks its chain. A half-written last line, as left by a crash, is dropped
- * and reported. Bad content never throws.
+ * Reads a journal up to the first break in its chain, which is reported. Bad content never throws.
  */
 export function readJournal<Event = RunEvent>(file: string): JournalRead<Event> {
   let bytes: Buffer;
@@ -286,11 +286,5 @@ export function readJournal<Event = RunEvent>(file: string): JournalRead<Event> 
   const last = events.at(-1);
   const sealed =
     problem === null && last?.type === "run.sealed" && last.data.events === events.length - 1;
-  return {
-    events: events as unknown as readonly Event[],
-    head,
-    problem,
-    sealed,
-    wholeBytes: offset,
-  };
+  return { events: events as unknown as readonly Event[], head, problem, sealed };
 }

@@ -20,6 +20,7 @@ import type { Playbook } from "../core/playbook.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
+import { isObject, parseJson } from "../util/json.ts";
 import { randomHex } from "../util/random.ts";
 import { redactDeep } from "../util/redact.ts";
 import { withFileLock } from "./file-lock.ts";
@@ -55,7 +56,9 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
         say`choose another folder with --reports, and merge the ledgers afterwards`,
       );
     }
-    const { head, nextSeq, torn } = readChain(before);
+    // A line that lacks only its newline is whole.
+    const newline = isObject(parseJson(before.slice(before.lastIndexOf("\n") + 1))) ? "\n" : "";
+    const { head, nextSeq, torn } = readChain(before + newline);
     const text = JSON.stringify({
       seq: nextSeq,
       ts: wallNow().toISOString(),
@@ -65,7 +68,7 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
     } satisfies LedgerEntry);
     const completeBytes = before === "" ? 0 : statSync(file).size - Buffer.byteLength(torn);
     try {
-      writeLine(file, completeBytes, `${text}\n`);
+      writeLine(file, completeBytes, `${newline}${text}\n`);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       throw createError(

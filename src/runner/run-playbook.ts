@@ -8,6 +8,7 @@ import { exitCode, type Outcome } from "../core/outcome.ts";
 import { recordField, recordReason } from "../core/records/recorded.ts";
 import { subjectField } from "../core/records/subject.ts";
 import { featureRunObservers } from "../features/joined/run-observers.ts";
+import { appendToCopy } from "../journal/copy.ts";
 import { createJournal, type Journal } from "../journal/journal.ts";
 import { appendLedger, drillsField } from "../journal/ledger.ts";
 import { type Reason, reasonText } from "../text/advised.ts";
@@ -42,6 +43,7 @@ import {
   type ActiveRun,
   closeActive,
   type Holder,
+  journalCopyFile,
   lockTarget,
   openActive,
   thisProcess,
@@ -129,6 +131,7 @@ export async function runPlaybook(
     const announce = createAnnouncer(options.webhooks ?? []);
     const observers = featureRunObservers.flatMap((observe) => observe(options, runId) ?? []);
     journal = createJournal(join(dir, "events.jsonl"), anchorMs, (event) => {
+      appendToCopy(journalCopyFile(options.home, runId), event);
       options.onEvent(event);
       announce.event(event);
       for (const each of observers) each.onEvent?.(event);
@@ -245,7 +248,7 @@ async function endRecovery(
 }
 
 function describeActiveRun(
-  { playbook, target, isBlind, podOwner }: RunOptions,
+  { home, playbook, target, isBlind, podOwner }: RunOptions,
   { holder, journal, observers }: OpenedRun,
 ): ActiveRun {
   const { type, name, fingerprint, throwAway } = target;
@@ -254,6 +257,7 @@ function describeActiveRun(
   return {
     ...holder,
     journal: journal.file,
+    journalCopy: journalCopyFile(home, holder.run),
     isBlind,
     podOwner,
     ...kept,

@@ -38,6 +38,8 @@ export interface KeptSites {
 /** A run that has begun and not been closed. `recover` and `stop` find runs by this entry. */
 export interface ActiveRun extends Holder {
   readonly journal: string;
+  /** Absent for a run from another machine, and up to 0.7. */
+  readonly journalCopy?: string;
   readonly playbook: string;
   /** An exercise holds the cluster between its runs, and has nothing of its own to undo. */
   readonly isExercise?: true;
@@ -102,8 +104,12 @@ export function openActive(home: string, run: ActiveRun): void {
 
 /** Forgets a run that is closed or recovered. */
 export function closeActive(home: string, run: string): void {
-  for (const ending of ["json", "stop", "undo", "pods", "working", "inbox"])
+  for (const ending of ["json", "copy", "stop", "undo", "pods", "working", "inbox"])
     rmSync(join(home, "active", `${run}.${ending}`), { force: true, recursive: true });
+}
+
+export function journalCopyFile(home: string, run: string): string {
+  return join(home, "active", `${run}.copy`);
 }
 
 export function inboxFolder(home: string, run: string): string {

@@ -116,7 +116,7 @@ describe("recover after kill -9 at other moments", () => {
     expect(lab.cli.record().journal.problem).toBeNull();
   });
 
-  test("sweeps the target if the journal is gone", async () => {
+  test("undoes the fault from the copy if the journal is gone", async () => {
     await killAt(
       lab.cli,
       isHolding,
@@ -132,7 +132,7 @@ describe("recover after kill -9 at other moments", () => {
     });
   });
 
-  test("sweeps the target if the journal is empty, without blocking other runs", async () => {
+  test("undoes the fault if the journal is empty, without blocking other runs", async () => {
     await killAt(
       lab.cli,
       isHolding,

@@ -149,7 +149,7 @@ function servesWithoutAll({ clusters }: World): boolean {
 }
 
 /** Whether `firedrill status` says that nothing is broken. */
-async function givesAllClear(
+export async function givesAllClear(
   { home }: RecordedRun,
   { world, target }: Aftermath,
 ): Promise<boolean> {

@@ -1,10 +1,9 @@
 // Finds the target of an unfinished run. A missing target doesn't prove that its machines are gone:
 // they may be on another Docker daemon or host.
-import { existsSync } from "node:fs";
 import { errorSummary, errorText, FiredrillError } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetExistence } from "../../core/target/target-type.ts";
-import { readJournal } from "../../journal/journal.ts";
+import { salvageJournal } from "../../journal/salvage.ts";
 import type { ActiveRun } from "../../runner/state.ts";
 import { requireType, targetText } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
@@ -61,7 +60,7 @@ export async function openRunTarget(
 /** Determines, where possible, whether a run's target still exists. */
 export async function checkTargetExistence(io: Io, run: ActiveRun): Promise<TargetExistence> {
   const { name, fingerprint } = run.target;
-  const first = existsSync(run.journal) ? readJournal(run.journal).events[0] : undefined;
+  const [first] = salvageJournal(run).events;
   const hostname = first?.type === "run.started" ? first.data.host.name : null;
   return requireType(run.target).fate(
     createTargetHost(io),

@@ -1,12 +1,12 @@
 // Undoes custom commands of a run whose target is gone, because their effects outside the cluster
 // may persist.
 
-import { existsSync } from "node:fs";
 import { errorText } from "../../core/errors.ts";
 import { isStandaloneCommand } from "../../core/operations/commands.ts";
 import { opsSchema } from "../../core/operations/index.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
-import { readJournal } from "../../journal/journal.ts";
+import { describeUnknownStep, listUnknownSteps } from "../../core/records/unknown-steps.ts";
+import { salvageJournal } from "../../journal/salvage.ts";
 import { describeCustomOp, performCustomOp } from "../../operations/custom-ops.ts";
 import type { ActiveRun } from "../../runner/state.ts";
 import { exactIntent, undoByHand } from "../../runner/undo/exact-undo.ts";
@@ -24,9 +24,9 @@ export async function undoCommands(
   run: ActiveRun,
 ): Promise<{ readonly restored: readonly Message[]; readonly left: readonly Message[] }> {
   const restored: Message[] = [];
-  const left: Message[] = [];
-  const intents = existsSync(run.journal) ? openIntents(readJournal(run.journal).events) : [];
-  for (const intent of intents) {
+  const { events } = salvageJournal(run);
+  const left: Message[] = listUnknownSteps(events).map(describeUnknownStep);
+  for (const intent of openIntents(events)) {
     const { name } = intent;
     const exact = exactIntent(io.home, run.run, intent);
     if (exact === null) left.push(undoByHand(run.run, intent));

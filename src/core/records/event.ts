@@ -332,6 +332,16 @@ type CoreEvent =
     }
   | { readonly type: "note"; readonly data: Note }
   | { readonly type: "remark"; readonly data: Remark }
+  /** `recover` rebuilt a damaged journal from the lines that were certain. From 0.8 on. */
+  | {
+      readonly type: "journal.salvaged";
+      readonly data: FromMessage & {
+        readonly problem: string;
+        /** The file beside the journal that holds its damaged content; null if it had none. */
+        readonly keptAs: string | null;
+        readonly unknown: readonly UnknownStep[];
+      };
+    }
   | {
       readonly type: "recover.started";
       readonly data: FromMessage & { readonly by: string; readonly reason: string };
@@ -347,6 +357,12 @@ type CoreEvent =
     }
   /** Last line of a complete journal. `events` counts the lines before this one. */
   | { readonly type: "run.sealed"; readonly data: { readonly events: number } };
+
+/** A step whose state lost lines may hide. `name` is null if the plan is lost too. */
+export interface UnknownStep {
+  readonly step: string;
+  readonly name: string | null;
+}
 
 interface StepHeld extends HoldProof {
   readonly step: string;

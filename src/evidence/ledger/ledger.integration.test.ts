@@ -145,6 +145,12 @@ describe("damage is reported and the other lines are still read", () => {
     expect(readLedger(dir).entries.at(-1)).toMatchObject({ run: "d", seq: 7 });
   });
 
+  test("a last line that lacks only its newline is kept", () => {
+    writeFileSync(file(), lines().join("\n"));
+    attempts("d");
+    expect([problems(), readLedger(dir).entries.length]).toEqual([[], 8]);
+  });
+
   test("appending after damage adds no new problem", () => {
     write(
       lines().map((each, index) => (index === 3 ? each.replace('"passed"', '"failed"') : each)),

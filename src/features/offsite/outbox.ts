@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { ledgerFile } from "../../journal/ledger.ts";
+import { damagedName } from "../../journal/salvage.ts";
 import { newRunId } from "../../runner/run-playbook.ts";
 import { listActive } from "../../runner/state.ts";
 import { wallNow } from "../../util/clock.ts";
@@ -165,9 +166,13 @@ export function openOutbox(home: string, bucket: Bucket, filing: Filing): Outbox
 
 class DivergedError extends Error {}
 
+function countSalvages(journal: Buffer): number {
+  return journal.toString("utf8").split('"type":"journal.salvaged"').length - 1;
+}
+
 /**
- * Overwrites a journal or ledger only if the stored copy is a prefix of it. Returns false if they
- * have diverged.
+ * Overwrites a journal or ledger only if the stored copy is a prefix of it. A rebuilt journal also
+ * replaces its damaged original, which is kept beside it. Returns false if they have diverged.
  */
 async function putLonger(
   bucket: Bucket,
@@ -182,10 +187,12 @@ async function putLonger(
     etags.delete(key);
     if (replaces === undefined) {
       const stored = await bucket.get(key, signal);
-      if (stored !== null && stored.body.length > body.length)
-        return stored.body.subarray(0, body.length).equals(body);
-      if (stored !== null && !body.subarray(0, stored.body.length).equals(stored.body))
-        return false;
+      const held = stored?.body ?? Buffer.alloc(0);
+      if (held.length > body.length && held.subarray(0, body.length).equals(body)) return true;
+      if (!body.subarray(0, held.length).equals(held)) {
+        if (countSalvages(body) <= countSalvages(held)) return false;
+        await bucket.put(damagedName(key, held), held, { isEvidence }, signal);
+      }
       replaces = stored?.etag ?? null;
     }
     const etag = await bucket.put(key, body, { replaces, isEvidence }, signal);

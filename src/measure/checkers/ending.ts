@@ -6,7 +6,9 @@ import {
   listChanges,
   listTeamChanges,
 } from "../../core/records/changes.ts";
+import type { EventData } from "../../core/records/event.ts";
 import { recordedText } from "../../core/records/recorded.ts";
+import { listUnknownSteps } from "../../core/records/unknown-steps.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { Collected } from "../fold/collect.ts";
@@ -18,6 +20,8 @@ import { type Checked, type CheckResult, results } from "./checker.ts";
 export function checkJournal({ collected, finished, problem }: Checked): readonly CheckResult[] {
   const reasons: Text[] = [];
   reasons.push(...journalDamageReasons({ problem }));
+  for (const { type, data } of collected.entries)
+    if (type === "journal.salvaged") reasons.push(describeSalvage(data));
   if (collected.diedBeforeFinish) reasons.push(sentence(describeDeath(collected)));
   else if (!finished) reasons.push(say`The run did not finish: its journal ends abruptly.`);
   return results("inconclusive", reasons);
@@ -27,12 +31,20 @@ export function journalDamageReasons({ problem }: Pick<Checked, "problem">): rea
   return problem === null ? [] : [sentence(say`the journal is damaged or incomplete: ${problem}`)];
 }
 
+function describeSalvage({ problem, message, keptAs }: EventData<"journal.salvaged">): Text {
+  const what = say`the journal was damaged (${recordedText(problem, message)}), and a later process rebuilt it from the lines that were certain`;
+  return sentence(keptAs === null ? what : say`${what}; the original is kept as ${keptAs}`);
+}
+
 function describeDeath(collected: Collected): Text {
   const fenced = collected.steps.findLast(({ intent }) => intent?.siteEffect?.fence !== undefined)
     ?.intent?.site;
   if (fenced !== undefined)
     return say`the firedrill process died during the failover from site "${fenced}"; that site stays isolated (fenced) until you lift the fence`;
-  if (collected.steps.some((step) => isOpen(step, collected)))
+  if (
+    collected.steps.some((step) => isOpen(step, collected)) ||
+    listUnknownSteps(collected.entries).length > 0
+  )
     return say`the firedrill process died during the drill`;
   const [change] = listChanges(collected.entries);
   if (change !== undefined)

@@ -1,6 +1,7 @@
 // Finds what a run has not put back.
 
 import { recordedText } from "../../core/records/recorded.ts";
+import { describeUnknownStep, listUnknownSteps } from "../../core/records/unknown-steps.ts";
 import { harmfulResidue } from "../../core/target/target.ts";
 import { sentence, storedEnglish } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -57,6 +58,9 @@ export function brokenReasons(
       else faults.push(sentence(say`${fault}, and no undo was recorded`));
     }
   }
+  begun.push(
+    ...listUnknownSteps(collected.entries).map((step) => sentence(describeUnknownStep(step))),
+  );
   // A failed undo already reports its own residue.
   return [...failed, ...faults, ...begun, ...(failed.length > 0 ? [] : residueReasons(collected))];
 }

@@ -261,6 +261,7 @@ const EVENT_LINES: { readonly [T in RemainingEvent]: Describe<T> | null } = {
   "paths.skipped": null,
   sentinel: null,
   "probes.stopped": null,
+  "journal.salvaged": null,
   "deadman.armed": null,
   "deadman.lapsed": null,
   "step.injected": null,

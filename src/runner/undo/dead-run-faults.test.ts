@@ -114,7 +114,7 @@ test.each<[string, Scene, string, string]>([
     "unknown",
     "another version",
   ],
-  ["a torn line may hide a fault", { faults: [], isTorn: true }, "unknown", "damaged"],
+  ["a torn line may hide a fault", { faults: [], isTorn: true }, "unknown", "has lost"],
   ["a fault comes before the torn line", { cluster: "down", isTorn: true }, "broken", "m2 is down"],
   [
     "its timer fired, and no site writes",

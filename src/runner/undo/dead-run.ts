@@ -1,14 +1,14 @@
 // Assesses what a dead runner left by comparing its journal with the target's current state.
 
-import { existsSync } from "node:fs";
 import { opsSchema } from "../../core/operations/index.ts";
 import { describeChanges } from "../../core/records/changes.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { findDirection, openIntents } from "../../core/records/open-intents.ts";
+import { describeUnknownStep, listUnknownSteps } from "../../core/records/unknown-steps.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { featureAftermathChecks } from "../../features/joined/aftermath-checks.ts";
-import { readJournal } from "../../journal/journal.ts";
+import { salvageJournal } from "../../journal/salvage.ts";
 import { firingTime } from "../../measure/fold/fired-timer.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
 import { messageText } from "../../text/say.ts";
@@ -40,8 +40,9 @@ export function assessDeadRun(
   target: TargetState | null,
   reading: SafetyReading | null = null,
 ): Aftermath {
-  const events = run.isExercise === true ? [] : readEvents(run.journal);
-  if (events === null) return { state: "unknown", detail: "its journal is missing or damaged" };
+  const events = run.isExercise === true ? [] : salvageJournal(run).events;
+  if (run.isExercise !== true && events[0]?.type !== "run.started")
+    return { state: "unknown", detail: "its journal is missing or damaged" };
   if (
     listIntents(events).some(
       ({ breaks, recovers, undo }) =>
@@ -53,7 +54,8 @@ export function assessDeadRun(
   const [found] = featureAftermathChecks.flatMap(
     (each) => each.findLasting?.(events, reading) ?? [],
   );
-  const lasting = found ?? assessChanges(events) ?? assessWithoutUndo(events);
+  const lasting =
+    found ?? assessUnknownSteps(events) ?? assessChanges(events) ?? assessWithoutUndo(events);
   if (lasting === null) return faults;
   if (faults.state === "nothing-broken") return lasting;
   if (faults.state === "undone-by-timer")
@@ -62,6 +64,11 @@ export function assessDeadRun(
     state: faults.state === "broken" ? "broken" : lasting.state,
     detail: `${faults.detail}; ${lasting.detail}`,
   };
+}
+
+function assessUnknownSteps(events: readonly RunEvent[]): Aftermath | null {
+  const details = listUnknownSteps(events).map((step) => messageText(describeUnknownStep(step)));
+  return details.length === 0 ? null : { state: "unknown", detail: details.join("; ") };
 }
 
 function assessChanges(events: readonly RunEvent[]): Aftermath | null {
@@ -124,10 +131,17 @@ function assessOpenFaults(
     (intent) => isFault(intent) && intent.siteEffect?.fence === undefined,
   );
   const damage = harmfulResidue(target?.residue ?? []).find(({ kind }) => !HOUSEKEEPING.has(kind));
-  if (open.length === 0)
-    return damage === undefined
+  if (open.length === 0) {
+    const unrecorded = target?.timers?.find(
+      ({ id }) =>
+        id.startsWith(undoTimerId(run.run, "")) &&
+        !listIntents(events).some(({ step }) => id === undoTimerId(run.run, step)),
+    );
+    const trace = damage?.what ?? (unrecorded && `the auto-undo timer ${unrecorded.id} exists`);
+    return trace === undefined
       ? { state: "nothing-broken", detail: "no fault was in place when the runner died" }
-      : { state: "unknown", detail: `it had no fault in place, but ${damage.what}` };
+      : { state: "unknown", detail: `its journal shows no fault in place, but ${trace}` };
+  }
   const names = open.map(describeIntent).join(", ");
   const wasLeft = events.some(({ type }) => type === "run.finished")
     ? `${names} could not be undone`
@@ -168,15 +182,6 @@ function assessOpenFaults(
     state: "undone-by-timer",
     detail: firedAt === null ? names : `${names}, at ${firedAt.slice(0, 19).replace("T", " ")} UTC`,
   };
-}
-
-function readEvents(journal: string): readonly RunEvent[] | null {
-  if (!existsSync(journal)) return null;
-  const { events, problem } = readJournal(journal);
-  // Lines after the damage may hold further faults.
-  return events[0]?.type === "run.started" && (problem === null || openIntents(events).length > 0)
-    ? events
-    : null;
 }
 
 function describeIntent({ name, victims }: StepIntent): string {

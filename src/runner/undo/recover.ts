@@ -1,7 +1,6 @@
 // Repairs what a dead runner left: from its journal if there is one, otherwise by scanning the
 // target (sweep.ts).
 
-import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { isStandaloneCommand } from "../../core/operations/commands.ts";
 import { opFacts, opsSchema } from "../../core/operations/index.ts";
@@ -10,12 +9,14 @@ import { describeChanges } from "../../core/records/changes.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { findDirection, openIntents } from "../../core/records/open-intents.ts";
 import { recordField } from "../../core/records/recorded.ts";
+import { describeUnknownStep, listUnknownSteps } from "../../core/records/unknown-steps.ts";
 import { recordableResidue } from "../../core/target/recordable-residue.ts";
 import type { FixedFacts } from "../../core/target/restarts.ts";
 import { harmfulResidue, type Target } from "../../core/target/target.ts";
 import { featureRecoveryHooks } from "../../features/joined/recovery-hooks.ts";
-import { continueJournal, readJournal } from "../../journal/journal.ts";
+import { type Journal, readJournal } from "../../journal/journal.ts";
 import { appendLedger } from "../../journal/ledger.ts";
+import { reopenJournal, salvageJournal } from "../../journal/salvage.ts";
 import { judge } from "../../measure/fold/fold.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
@@ -36,6 +37,7 @@ import { exactIntent, undoByHand } from "./exact-undo.ts";
 import { describeLeftRows } from "./left-rows.ts";
 import { findRunStarted, type Recovery } from "./recovery.ts";
 import { findLeftovers, type Recovered, type RecoverOptions, sweepTarget } from "./sweep.ts";
+import { reconcileWithTimers } from "./unconfirmed.ts";
 import {
   repeatPostponedProofs,
   type Undone,
@@ -47,8 +49,8 @@ import {
 /** Describes what recovering a run would do: the steps that are still open or have leftovers. */
 export function describePending(run: ActiveRun): readonly Message[] {
   if (run.isExercise === true) return [say`release the exercise's lock on the cluster`];
-  const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
-  if (findRunStarted(events) === null)
+  const { events } = salvageJournal(run);
+  if (events.length === 0)
     return [say`search the target for leftovers (there is no journal to follow)`];
   return [
     ...openIntents(events).map(
@@ -60,6 +62,7 @@ export function describePending(run: ActiveRun): readonly Message[] {
     ...uncleanedIntents(events).map(({ name }): Message => say`clean up after "${name}"`),
     ...featureRecoveryHooks.flatMap((each) => each.describePending?.(events) ?? []),
     ...describeChanges(events),
+    ...listUnknownSteps(events).map(describeUnknownStep),
   ];
 }
 
@@ -68,7 +71,7 @@ export function describePending(run: ActiveRun): readonly Message[] {
  * switches use other routes.
  */
 export function needsMachines(run: ActiveRun): boolean {
-  const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
+  const { events } = salvageJournal(run);
   return !openIntents(events).some(({ undo }) => {
     const ops = opsSchema.safeParse(undo).data ?? [];
     const acts = ops.filter((op) => opFacts(op).role !== "wait");
@@ -80,7 +83,7 @@ export function needsMachines(run: ActiveRun): boolean {
 
 /** The API servers' ports from before a run's first fault. A site finds its own. */
 export function findApiPorts(run: ActiveRun): FixedFacts["apiPorts"] {
-  const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
+  const { events } = salvageJournal(run);
   const intents = events.flatMap(({ type, data }) => (type === "step.intent" ? [data] : []));
   return intents.find(({ site, fixed }) => site === undefined && fixed !== undefined)?.fixed
     ?.apiPorts;
@@ -100,24 +103,36 @@ export async function recoverRun(
   options: RecoverOptions,
 ): Promise<Recovered> {
   if (run.isExercise === true) return await releaseExercise(run, first, options);
-  const read = existsSync(run.journal) ? readJournal(run.journal) : null;
-  if (read === null || findRunStarted(read.events) === null)
+  if (salvageJournal(run).events.length === 0)
     return await recoverWithoutJournal(run, first, options);
-  const holder = thisProcess(run.run);
-  using _lock = lockTarget(options.home, first, holder);
+  using _lock = lockTarget(options.home, first, thisProcess(run.run));
+  // Read under the lock, or a rebuild could drop what another `recover` has just added.
+  const read = salvageJournal(run);
   await using reopened = resourceStack();
   let target = confineTarget(first, findRunStarted(read.events));
   let claim = await takeOver(target, run.run, options.operator);
   await using _claim = { [Symbol.asyncDispose]: async () => claim?.[Symbol.asyncDispose]() };
-  const journal = continueJournal(run.journal, clockAnchor(read.events), options.onEvent);
+  const journal = reopenJournal(run, read, clockAnchor(read.events), options.onEvent);
+  if (read.problem !== null)
+    options.onProgress(say`the journal is damaged or incomplete: ${read.problem}`);
+  journal.append({
+    type: "recover.started",
+    data: {
+      by: options.operator,
+      ...recordField("reason", say`the runner exited before the run finished`),
+    },
+  });
+  const events = read.isConfirmed
+    ? read.events
+    : await reconcileWithTimers({ journal, target }, run.run, read.events);
   const restored: Text[] = [];
   const left: Text[] = [];
-  const recovery = { run, target, journal, events: read.events, options, restored, left };
+  const recovery = { run, target, journal, events, options, restored, left };
   const whyKeep = (intent: StepIntent) => findVeto(recovery, intent);
   const effects = options.registry && {
     registry: options.registry,
     waitMs: () => HURRIED_WAIT_MS,
-    hasOtherFaults: ({ step }: StepIntent) => step !== openIntents(read.events).at(-1)?.step,
+    hasOtherFaults: ({ step }: StepIntent) => step !== openIntents(events).at(-1)?.step,
     postponed: [],
   };
   const { onProgress } = options;
@@ -137,15 +152,8 @@ export async function recoverRun(
     target = again;
     return undoStep({ journal, target, whyKeep, effects, onProgress }, run.run, intent);
   };
-  journal.append({
-    type: "recover.started",
-    data: {
-      by: options.operator,
-      ...recordField("reason", read.problem ?? say`the runner exited before the run finished`),
-    },
-  });
   for (const each of featureRecoveryHooks) await each.beforeUndo?.(recovery);
-  await unblockUndos({ journal, target }, openIntents(read.events));
+  await unblockUndos({ journal, target }, openIntents(events));
   await undoOpenFaults(recovery, undo, () =>
     repeatPostponedProofs({ journal, target, effects }, run.run),
   );
@@ -170,8 +178,10 @@ export async function recoverRun(
   left.push(...harmfulResidue(residue).map(({ message, what }) => message ?? what));
   for (const { message, what } of residue.filter(({ harmless }) => harmless === true))
     options.onProgress(message ?? what);
-  await announceVerdict(journal, createAnnouncer(options.webhooks ?? [], read.events));
-  close(run, journal, read.events, options, "recovered by a later process");
+  left.push(...adviseOnUnknownSteps(run, journal));
+  if (findRunStarted(events) !== null)
+    await announceVerdict(journal, createAnnouncer(options.webhooks ?? [], events));
+  close(run, journal, options, "recovered by a later process");
   // Release before closing the run, so that the next `recover` still finds it if this process is
   // killed in between.
   await claim?.[Symbol.asyncDispose]();
@@ -184,6 +194,13 @@ export async function recoverRun(
     left,
     dir: journal.file,
   };
+}
+
+function adviseOnUnknownSteps({ run }: ActiveRun, journal: Journal): readonly Message[] {
+  return listUnknownSteps(readJournal(journal.file).events).map(
+    (step) =>
+      say`${describeUnknownStep(step)}. Check that the fault is gone, then run: firedrill recover --forget ${run}`,
+  );
 }
 
 async function recoverWithoutJournal(
@@ -277,59 +294,43 @@ export function closeUnrecovered(
     closeActive(options.home, run.run);
     return null;
   }
-  const read = existsSync(run.journal) ? readJournal(run.journal) : null;
-  if (read === null || findRunStarted(read.events) === null) {
-    const entry = {
-      event: "closed",
-      run: run.run,
-      playbook: run.playbook,
-      target: `${run.target.type}:${run.target.name}`,
-    } as const;
-    const ended = {
-      outcome: "error",
-      exitCode: exitCode({ outcome: "error", leftBroken: true, byGuard: false }),
-    } as const;
-    appendLedger(runReportsDir(run), {
-      ...entry,
-      ...ended,
-      operator: options.operator,
-      detail: messageText(why),
-      journalHead: read?.head ?? null,
-    });
-  } else {
-    for (const text of describeChanges(read.events)) options.onProgress(text);
-    const journal = continueJournal(run.journal, clockAnchor(read.events), options.onEvent);
-    journal.append({
-      type: "recover.started",
-      data: { by: options.operator, ...recordField("reason", why) },
-    });
-    close(run, journal, read.events, options, messageText(why));
-  }
+  const read = salvageJournal(run);
+  for (const text of describeChanges(read.events)) options.onProgress(text);
+  const journal =
+    read.events.length === 0
+      ? null
+      : reopenJournal(run, read, clockAnchor(read.events), options.onEvent);
+  journal?.append({
+    type: "recover.started",
+    data: { by: options.operator, ...recordField("reason", why) },
+  });
+  close(run, journal, options, messageText(why));
   closeActive(options.home, run.run);
-  return read === null || findRunStarted(read.events) === null ? null : run.journal;
+  return findRunStarted(read.events) === null ? null : run.journal;
 }
 
+/** Seals the journal and closes the attempt in the ledger. A run without a start can't be judged. */
 function close(
   run: ActiveRun,
-  journal: ReturnType<typeof continueJournal>,
-  before: readonly RunEvent[],
+  journal: Journal | null,
   options: RecoverOptions,
   how: string,
 ): void {
-  const verdict = judge(readJournal(journal.file).events);
-  sealJournal(journal, verdict);
-  journal.close();
-  const started = findRunStarted(before);
+  const events = journal === null ? [] : readJournal(journal.file).events;
+  const started = findRunStarted(events);
+  const verdict = started === null ? null : judge(events);
+  if (journal !== null && verdict !== null) sealJournal(journal, verdict);
+  journal?.close();
   appendLedger(runReportsDir(run), {
     event: "closed",
     run: run.run,
     playbook: run.playbook,
     target: `${run.target.type}:${run.target.name}`,
     operator: started?.operator ?? options.operator,
-    outcome: verdict.outcome,
-    exitCode: exitCode(verdict),
-    detail: `${how}: ${verdict.reasons[0] ?? "the runner had died"}`,
-    journalHead: journal.head(),
+    outcome: verdict?.outcome ?? "error",
+    exitCode: exitCode(verdict ?? { outcome: "error", leftBroken: true, byGuard: false }),
+    detail: verdict === null ? how : `${how}: ${verdict.reasons[0] ?? "the runner had died"}`,
+    journalHead: journal?.head() ?? null,
   });
 }
 

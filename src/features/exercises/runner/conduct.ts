@@ -6,6 +6,7 @@ import { errorAndAdvice, errorText, FiredrillError } from "../../../core/errors.
 import { isLastingChange } from "../../../core/operations/index.ts";
 import { listChanges } from "../../../core/records/changes.ts";
 import type { RunEvent } from "../../../core/records/event.ts";
+import { listUnknownSteps } from "../../../core/records/unknown-steps.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { readJournal } from "../../../journal/journal.ts";
 import { type PreloadedProbes, preloadProbes } from "../../../probes/client.ts";
@@ -160,13 +161,15 @@ export function closeOpenDrill(
   const run = open?.runs.at(-1);
   if (open === undefined || run === undefined) return null;
   const file = join(dirname(dir), run, "events.jsonl");
-  const { events, head } = existsSync(file) ? readJournal(file) : { events: [], head: "" };
+  const { events, head, problem } = existsSync(file)
+    ? readJournal(file)
+    : { events: [], head: "", problem: null };
   const finished = events
     .flatMap(({ type, data }) => (type === "run.finished" ? [data] : []))
     .at(-1);
   // An interrupted drill runs again, which a change that may have begun must not.
   const mayHaveChanged =
-    events.length === 0
+    events.length === 0 || problem !== null || listUnknownSteps(events).length > 0
       ? open.planned.plan.steps.some(({ operations }) => isLastingChange(operations?.breaks))
       : listChanges(events).length > 0;
   const isCutShort =
@@ -177,7 +180,7 @@ export function closeOpenDrill(
     type: "drill.ended",
     data: { drill: open.drill, run, interrupted, events: events.length, head },
   });
-  return { leftBroken: finished?.leftBroken ?? true };
+  return { leftBroken: problem !== null || (finished?.leftBroken ?? true) };
 }
 
 /**

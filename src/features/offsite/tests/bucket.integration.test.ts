@@ -1,4 +1,5 @@
 // A bucket as the reports folder, with recorded runs in place of drills.
+
 import {
   cpSync,
   existsSync,
@@ -17,6 +18,7 @@ import { captureIo } from "../../../../test/support/run-cli.ts";
 import { signedRun } from "../../../../test/support/signed-run.ts";
 import { noteRefused } from "../../../app/run/refused.ts";
 import { runCli } from "../../../cli/main.ts";
+import { damagedName, reopenJournal, salvageJournal } from "../../../journal/salvage.ts";
 import { approvalUsedBy } from "../../../runner/guards/used-approvals.ts";
 import { type Bucket, openBucket } from "../../buckets/clients/bucket.ts";
 import { writeToBucket } from "../app/write-to-bucket.ts";
@@ -193,6 +195,21 @@ test("a journal that another machine continued differently is not overwritten", 
   expect(server.objects.get(`${/conflicts\/\S+/.exec(err)?.[0]}${key}`)).toEqual(
     signed.read("events.jsonl"),
   );
+});
+
+test("a rebuilt journal replaces its damaged original, which is kept", async () => {
+  using signed = signedRun();
+  const key = `${signed.run}/events.jsonl`;
+  const damaged = Buffer.from(`${signed.lines().with(2, "x").join("\n")}\n`);
+  server.objects.set(key, damaged);
+  await write((reportsDir) => {
+    cpSync(join(signed.root, "reports"), reportsDir, { recursive: true });
+    const files = { journal: join(reportsDir, key) };
+    writeFileSync(files.journal, damaged);
+    reopenJournal(files, salvageJournal(files), 0, () => undefined).close();
+  });
+  expect(server.objects.get(key)?.toString()).toContain("journal.salvaged");
+  expect(server.objects.get(damagedName(key, damaged))).toEqual(damaged);
 });
 
 test("a runner whose clock is a week behind can write, and its attempt gets the bucket's time", async () => {

@@ -3,7 +3,7 @@
 
 import type { Io } from "../../../app/io.ts";
 import { openTarget } from "../../../app/target/open-target.ts";
-import { readJournal } from "../../../journal/journal.ts";
+import { salvageJournal } from "../../../journal/salvage.ts";
 import type { ActiveRun } from "../../../runner/state.ts";
 import type { Writers } from "../runner/writers.ts";
 
@@ -25,7 +25,7 @@ export async function readSwitch(
     if (target.fingerprint !== fingerprint) return null;
     return await peekWriters(
       { ...run.sites, target, env: io.env },
-      readJournal(run.journal).events,
+      salvageJournal(run).events,
       signal,
     );
   } catch {
