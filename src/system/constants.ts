@@ -3,8 +3,8 @@
 import { NODE_GRACE, settingMs } from "../core/target/settings.ts";
 import type { TargetFacts } from "../core/target/target.ts";
 import { formatDuration, parseDuration } from "../util/duration.ts";
+import { flagValue } from "../util/flags.ts";
 import { formatSize } from "../util/size.ts";
-import { flagValue } from "./flag-of.ts";
 
 /** Values with their units, by setting name. */
 export type Constants = Readonly<Record<string, string>>;

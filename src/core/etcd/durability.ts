@@ -1,5 +1,7 @@
 // The settings of etcd that decide whether an acknowledged write survives a restart.
 
+import { flagValue } from "../../util/flags.ts";
+
 const SWITCHES = ["unsafe-no-fsync", "force-new-cluster"] as const;
 const FOLDERS = ["data-dir", "wal-dir"] as const;
 type Setting = (typeof SWITCHES | typeof FOLDERS)[number];
@@ -44,9 +46,9 @@ export function durabilityFromCommand(
   // A shell may get the whole command as one argument.
   const words = command.flatMap((arg) => arg.replaceAll(/["']/g, "").split(/\s+/));
   const read = (name: string): string | null | undefined => {
-    const flag = words.findLast((word) => new RegExp(`^--?${name}(=|$)`).test(word));
+    const flag = flagValue(words, name);
     if (flag === undefined) return env.get(`ETCD_${name.toUpperCase().replaceAll("-", "_")}`);
-    return flag.includes("$") ? null : (flag.split("=")[1] ?? "true");
+    return flag.includes("$") ? null : flag;
   };
   // etcd ignores flags and variables if it has a config file.
   if (words.length === 0 || read("config-file") !== undefined) return null;

@@ -11,6 +11,7 @@ import type {
 import type { Target } from "../../../core/target/target.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
 import { orUnknown } from "../../../util/attempt.ts";
+import { flagValues } from "../../../util/flags.ts";
 import { parseJson } from "../../../util/json.ts";
 import { randomHex } from "../../../util/random.ts";
 import type { Read } from "../../predictions/read/missing.ts";
@@ -112,7 +113,7 @@ function findPod({ pods }: Shown, role: SettingsRole, machine: string): PodSumma
 function readShown(shown: Shown, role: SettingsRole, machine: string): ProcessSettings | null {
   const args = findPod(shown, role, machine)?.args.flatMap((arg) => arg.split(/\s+(?=--)/));
   if (args !== undefined)
-    return args.some((arg) => arg.startsWith("--config-file")) ? null : keepWanted(role, args);
+    return flagValues(args, "config-file").length > 0 ? null : keepWanted(role, args);
   const { annotations = {} } =
     shown.nodes.find(({ metadata }) => metadata.name === machine)?.metadata ?? {};
   const recorded = parseJson(
@@ -121,7 +122,7 @@ function readShown(shown: Shown, role: SettingsRole, machine: string): ProcessSe
   if (!Array.isArray(recorded) || role === "admin" || role === "etcd") return null;
   const own = recorded.map(String);
   if (role === "server") return new Map([...keepWanted(role, own), ["token", [null]]]);
-  const added = listValues(own, `${PROGRAMS[role]}-arg`).map((arg) => arg.replace(/^-*/, "--"));
+  const added = flagValues(own, `${PROGRAMS[role]}-arg`).map((arg) => arg.replace(/^-*/, "--"));
   // The files are k3s's own, and can't be read from here.
   const files = WANTED_SETTINGS.filter((each) => each.role === role && each.reading === "keys");
   return new Map([...keepWanted(role, added), ...files.map(({ flag }) => [flag, [null]] as const)]);
@@ -131,20 +132,10 @@ function keepWanted(role: SettingsRole, args: readonly string[]): ProcessSetting
   return new Map(
     WANTED_SETTINGS.filter((each) => each.role === role).map(({ flag, reading }) => [
       flag,
-      listValues(args, flag).map((value) => {
+      flagValues(args, flag).map((value) => {
         if (reading === "presence") return "set";
         return reading === "value" ? value : null;
       }),
     ]),
   );
-}
-
-/** Each value of `--flag=value` or `--flag value`. A flag alone is "true". */
-function listValues(args: readonly string[], flag: string): readonly string[] {
-  return args.flatMap((arg, index) => {
-    if (arg.startsWith(`--${flag}=`)) return [arg.slice(flag.length + "--=".length)];
-    if (arg !== `--${flag}`) return [];
-    const next = args[index + 1] ?? "--";
-    return [next.startsWith("--") && !flag.endsWith("-arg") ? "true" : next];
-  });
 }

@@ -115,14 +115,13 @@ test.each([
   expect((await compare(api(usual), api(third))).found).toEqual(found);
 });
 
-test("etcd's flags, variables and config file mean the same", async () => {
-  const usual = args("etcd", "--initial-cluster=a ETCD_ELECTION_TIMEOUT=5000");
-  const withFile = (file: string) => ({ ...args("etcd", "--config-file=~/etcd"), etcd: file });
-  expect((await compare(usual, withFile("election-timeout: 5000\n"))).found).toEqual([]);
-  expect(await compare(usual, withFile("name: a\n"))).toMatchObject({
+test("etcd's settings are compared, unless its config file can't be read", async () => {
+  const usual = args("etcd", "--initial-cluster=a --election-timeout 5000");
+  expect(await compare(usual, args("etcd", "--name=a"))).toMatchObject({
     found: ["medium etcd/election-timeout"],
     evidence: ["cp-1 and cp-2: 5000", "cp-3: 1000"],
   });
+  expect((await compare(usual, args("etcd", "--config-file=~/gone"))).found).toEqual([]);
 });
 
 test("a file's comments, order and paths don't count, but its values do", async () => {

@@ -1,8 +1,10 @@
 // A rule of `firedrill check`, which reads a cluster and reports its weak spots.
+
 import { USUAL_LEASES } from "../../../core/kube/control-plane/leader-leases.ts";
 import type { Lease } from "../../../core/kube/objects.ts";
 import { say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
+import { flagValue } from "../../../util/flags.ts";
 import { defineRule, type RuleFinding, type Unchecked } from "../rule.ts";
 
 /**
@@ -27,7 +29,7 @@ export const leaderElection = defineRule({
         },
       ];
     const off = pods.filter(
-      ({ isStatic, args }) => isStatic && args.some((arg) => /^--leader-elect=false$/.test(arg)),
+      ({ isStatic, args }) => isStatic && flagValue(args, "leader-elect") === "false",
     );
     const withoutElection = new Set(off.map(({ labels }) => labels["component"]));
     const held = Object.values(conventions.leases).flatMap(

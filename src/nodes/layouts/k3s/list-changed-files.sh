@@ -11,7 +11,7 @@
   done
   printf '%s\n' "$3" "$3".d/*.y*ml
   systemctl show -p FragmentPath --value "$2"
-  systemctl show -p EnvironmentFiles --value "$2" | sed 's/ (.*//'
+  fd_environment_files "$2"
   systemctl show -p ExecStart --value "$2" | sed -n 's/^{ path=\([^ ]*\) .*/\1/p'
 } | while IFS= read -r file; do
   [ ! -f "$file" ] || find -H "$file" -newer "$1/token"

@@ -7,9 +7,10 @@ import { joinNames } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { queryNode } from "../../access/run-script.ts";
+import { FLAG_FUNCTIONS } from "../flags.ts";
 import type { Flavour } from "./flavour.ts";
 
-const LIST_CHANGED = readScript(import.meta.url, "list-changed-files.sh");
+const LIST_CHANGED = FLAG_FUNCTIONS + readScript(import.meta.url, "list-changed-files.sh");
 
 /**
  * Requires the program, settings and shared keys that the server last started with. An undo would

@@ -3,6 +3,6 @@
 
 for file in __DATA_DIR__/server/db/.fd-*/member/config __DATA_DIR__/server/db/etcd/config; do
   [ -e "$file" ] && [ -d "${file%/*}/member" ] || continue
-  sed -n -e '/^client-transport-security:/,/^[a-z]/s/^ *//' -e 's/^\([a-z-]*\): "*\([^"]*\)"*$/--\1=\2/p' "$file"
+  fd_etcd_config <"$file"
   break
 done

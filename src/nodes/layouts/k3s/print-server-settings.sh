@@ -1,5 +1,5 @@
 # Prints the settings that the server's next start would use, as flags. Later ones win.
-# The output holds the cluster's token, so it must not leave the node.
+# The output holds the cluster's token, so it must not leave the node. Needs flags.sh.
 # shellcheck shell=sh
 
 print_config() {
@@ -10,20 +10,18 @@ print_config() {
     { sub(/^- +/, ""); sub(/^\[ */, ""); sub(/ *\]$/, "") }
     key != "" && $0 !~ /^(---|[{}])?$/ { print "--" key "=" $0 }'
 }
-command=$(systemctl show -p ExecStart --value __SERVER_UNIT__ | sed -n 's/.*argv\[\]=\([^;]*\);.*/\1/p' | tr ' ' '\n')
+command=$(fd_unit_command __SERVER_UNIT__)
 if [ -n "$command" ] && [ -e __DATA_DIR__/server/token ]; then
   echo "== args server"
-  config=$(printf '%s\n' "$command" | sed -n -e 's/^--config=//p' -e '/^--config$/{n;p;}' -e '/^-c$/{n;p;}' | tail -n 1)
+  flags=$(printf '%s\n' "$command" | sed -e 's/^-t$/--token/' -e 's/^-c$/--config/' | fd_split_flags)
+  config=$(printf '%s\n' "$flags" | fd_flag config)
   config=${config:-/etc/rancher/__PROGRAM__/config.yaml}
   {
     echo "--token-file=__DATA_DIR__/server/token"
-    {
-      systemctl show -p Environment --value __SERVER_UNIT__ | tr ' ' '\n'
-      systemctl show -p EnvironmentFiles --value __SERVER_UNIT__ | while read -r file _; do cat "$file"; echo; done
-    } | tr -d "\"'" | sed -n -e 's/^__PREFIX___TOKEN=/--token=/p' -e 's/^__PREFIX___TOKEN_FILE=/--token-file=/p' \
+    fd_unit_environment __SERVER_UNIT__ | sed -n -e 's/^__PREFIX___TOKEN=/--token=/p' -e 's/^__PREFIX___TOKEN_FILE=/--token-file=/p' \
       -e 's/^__PREFIX___AGENT_TOKEN=/--agent-token=/p' -e 's/^__PREFIX___AGENT_TOKEN_FILE=/--agent-token-file=/p'
     for file in "$config" "$config".d/*.y*ml; do print_config "$file"; done
-    printf '%s\n' "$command" | sed -e 's/^-t$/--token/' -e '/^--[a-z-]*token-file$/{N;s/\n/=/;}'
+    printf '%s\n' "$flags"
   } | while read -r line; do
     case $line in
     --token-file=* | --agent-token-file=*) line="${line%%-file=*}=$(cat "${line#*=}")" ;;

@@ -1,6 +1,7 @@
 // Scripts that inspect a k3s or RKE2 node and stop and start its service. `fd_data` is `server/db`.
 
 import { readScript } from "../../../system/read-script.ts";
+import { FLAG_FUNCTIONS } from "../flags.ts";
 import { dropInDir, EDITED_FILE, HELD_FILE, SERVICE_FUNCTIONS } from "../systemd/unit-scripts.ts";
 import type { Flavour } from "./flavour.ts";
 
@@ -20,7 +21,9 @@ export function listEdited({ serverUnit }: Flavour): string {
  * ones.
  */
 export function printEtcdArguments({ dataDir }: Flavour): string {
-  return readScript(import.meta.url, "print-etcd-arguments.sh", { DATA_DIR: dataDir });
+  return (
+    FLAG_FUNCTIONS + readScript(import.meta.url, "print-etcd-arguments.sh", { DATA_DIR: dataDir })
+  );
 }
 
 export function printServerSettings({ dataDir, program, serverUnit }: Flavour): string {

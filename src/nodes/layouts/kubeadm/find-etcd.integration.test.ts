@@ -15,12 +15,12 @@ const member = (text: string) => {
   return found === null ? null : buildMember(machine, found, kubeadm);
 };
 
-test("finds a custom-named service configured through its environment", () => {
+test("finds a custom-named service", () => {
   const text = `== process etcd.service /usr/local/bin/etcd
-e ETCD_NAME=etcd1
-e ETCD_DATA_DIR=/srv/etcd/
-e ETCD_ADVERTISE_CLIENT_URLS=https://127.0.0.1:2379,https://10.0.0.7:2379
-e ETCD_INITIAL_ADVERTISE_PEER_URLS=https://10.0.0.7:2380
+a name=etcd1
+a data-dir=/srv/etcd/
+a advertise-client-urls=https://127.0.0.1:2379,https://10.0.0.7:2379
+a initial-advertise-peer-urls=https://10.0.0.7:2380
 `;
   expect(member(text)).toMatchObject({
     name: "etcd1",
@@ -32,9 +32,9 @@ e ETCD_INITIAL_ADVERTISE_PEER_URLS=https://10.0.0.7:2380
 });
 
 test("a running process wins over files, and disabled units and events stores are ignored", () => {
-  const idle = "== unit etcd.service /usr/bin/etcd disabled\ne ETCD_NAME=package\n";
+  const idle = "== unit etcd.service /usr/bin/etcd disabled\na name=package\n";
   const events =
-    "== process etcd-events.service /usr/bin/etcd\ne ETCD_NAME=etcd1-events\ne ETCD_DATA_DIR=/var/lib/etcd-events\n";
+    "== process etcd-events.service /usr/bin/etcd\na name=etcd1-events\na data-dir=/var/lib/etcd-events\n";
   const manifest =
     "== manifest\na  command:\na name=cp-1\na data-dir=/var/lib/etcd\na  name: etcd-data\n";
   expect(member(`${idle}${events}`)).toBeNull();
@@ -146,7 +146,8 @@ spec:
     - etcd
     - --data-dir=${dataDir} # restored
     - --force-new-cluster
-    volumeMounts: [{ name: data, mountPath: /data }]
+    volumeMounts:
+    - { name: data, mountPath: /data }
   volumes: [{ name: data, ${volume} }]`;
 
 test.each([

@@ -6,33 +6,31 @@ import { DAMAGE_COPIES } from "../../../core/etcd/damage-copies.ts";
 import { readScript } from "../../../system/read-script.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { askMachine } from "../ask-machine.ts";
+import { FLAG_FUNCTIONS } from "../flags.ts";
 import { ETCD_SETTINGS, type EtcdSetting, type FoundEtcd } from "../layout.ts";
 import { dropInDir, HELD_FILE } from "../systemd/unit-scripts.ts";
 import { findHostFolder } from "./host-folder.ts";
 import { HELD, MANIFESTS, ORIGINAL } from "./paths.ts";
 
-const VARIABLES = ETCD_SETTINGS.map(
-  (name) => `ETCD_${name.toUpperCase().replaceAll("-", "_")}`,
-).join("\\|");
-const LINES = `sed -n -e 's/^ *\\(- \\)\\{0,1\\}--*\\([a-z-]*[=: ]\\)/a \\2/p' -e 's/^"\\{0,1\\}\\(${VARIABLES}\\)=/e \\1=/p'`;
-
 /**
  * Prints `== process UNIT PATH`, `== manifest` or `== unit UNIT PATH STATE` for each etcd that runs
- * or could start on the machine. Below each come `a NAME=VALUE` for arguments and config file
- * settings, `e VARIABLE=VALUE` for the environment and `w FOLDER` for the working directory. UNIT
- * is "pod" for a kubelet container, and "none" if neither the kubelet nor a dedicated unit
+ * or could start on the machine. Below each come `a NAME=VALUE` for its settings and `w FOLDER`
+ * for the working directory. UNIT is
+ * "pod" for a kubelet container, and "none" if neither the kubelet nor a dedicated unit
  * supervises it. A manifest adds its lines as `y LINE`, and `d FILE` for other files with its pod.
  */
-export const FIND_ETCD: string = readScript(import.meta.url, "scripts/find-etcd.sh", {
-  LINES,
-  ORIGINAL,
-  HELD,
-  MANIFESTS,
-  DAMAGE_COPIES,
-  ALL_DROP_INS: dropInDir("*"),
-  HELD_FILE,
-  UNIT_DROP_INS: dropInDir("$unit"),
-});
+export const FIND_ETCD: string =
+  FLAG_FUNCTIONS +
+  readScript(import.meta.url, "scripts/find-etcd.sh", {
+    SETTINGS: ETCD_SETTINGS.join("|"),
+    ORIGINAL,
+    HELD,
+    MANIFESTS,
+    DAMAGE_COPIES,
+    ALL_DROP_INS: dropInDir("*"),
+    HELD_FILE,
+    UNIT_DROP_INS: dropInDir("$unit"),
+  });
 
 /** Finds a machine's etcd; null if it has none. Throws TARGET_UNREACHABLE if it is unreachable. */
 export async function findEtcd(
@@ -81,23 +79,13 @@ export function parseEtcds(text: string): readonly Candidate[] {
     });
 }
 
-/** Reads the lines of arguments ("a") and of environment variables ("e"). */
 function parseSettings(lines: readonly string[]): Map<EtcdSetting, string> {
-  const settings = new Map<EtcdSetting, string>();
-  for (const line of lines) {
-    const [, kind, key = "", value = ""] = /^([ae]) ([A-Za-z_-]+)[=: ]\s*(.*)$/.exec(line) ?? [];
-    const name = kind === "e" ? key.slice("ETCD_".length).toLowerCase().replaceAll("_", "-") : key;
-    const known = ETCD_SETTINGS.find((each) => each === name);
-    if (known !== undefined)
-      settings.set(
-        known,
-        value
-          .trim()
-          .replace(/^(["'])(.*)\1$/, "$2")
-          .replace(/"$/, ""),
-      );
-  }
-  return settings;
+  return new Map(
+    lines.flatMap((line) => {
+      const name = ETCD_SETTINGS.find((each) => line.startsWith(`a ${each}=`));
+      return name === undefined ? [] : [[name, line.slice(line.indexOf("=") + 1).trim()] as const];
+    }),
+  );
 }
 
 function parseService(unit: string, program: string): FoundEtcd["service"] {

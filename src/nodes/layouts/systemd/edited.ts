@@ -4,6 +4,7 @@
 
 import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
+import { parseFlags } from "../../../util/flags.ts";
 import { dropInDir, EDITED_ENVIRONMENT } from "./unit-scripts.ts";
 
 /** Contents of a unit's drop-in files. */
@@ -17,8 +18,13 @@ export interface EditedUnit {
  * a variable, and ignores both if it has a config file. `command` is the unit's own, from
  * `systemctl show`.
  */
-export function editedUnit(unit: string, command: string, args: readonly string[]): EditedUnit {
-  if (/\s--?config-file[=\s]/.test(command)) {
+export function editedUnit(
+  unit: string,
+  command: string,
+  args: readonly string[],
+  hasConfigFile: boolean,
+): EditedUnit {
+  if (hasConfigFile) {
     throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`${unit} uses a configuration file, so Firedrill cannot override its settings`,
@@ -27,8 +33,7 @@ export function editedUnit(unit: string, command: string, args: readonly string[
   }
   let changed = command;
   const environment: string[] = [];
-  for (const arg of args) {
-    const [, name = "", value = "true"] = /^--([a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
+  for (const { name, value } of parseFlags(args)) {
     const own = new RegExp(`(\\s)--?${name}(?:[=\\s]\\S+)?(?=\\s|$)`);
     if (own.test(changed)) changed = changed.replace(own, () => ` --${name}=${value}`);
     else environment.push(`ETCD_${name.toUpperCase().replaceAll("-", "_")}="${value}"`);

@@ -85,7 +85,7 @@ test("a setting is overridden on the command line if present there, else in the 
     "--initial-cluster-state=existing",
     "--force-new-cluster",
   ];
-  const plain = editedUnit("etcd.service", "/usr/bin/etcd", args);
+  const plain = editedUnit("etcd.service", "/usr/bin/etcd", args, false);
   expect(plain.conf).not.toContain("ExecStart");
   expect(plain.environment.split("\n")).toEqual([
     'ETCD_INITIAL_CLUSTER="a=https://10.0.0.1:2380,b=https://10.0.0.2:2380"',
@@ -97,12 +97,13 @@ test("a setting is overridden on the command line if present there, else in the 
     "etcd.service",
     "/usr/bin/etcd --name a --initial-cluster a=x -initial-cluster-state=new",
     args,
+    false,
   );
   expect(flags.conf).toContain(
     "ExecStart=\nExecStart=/usr/bin/etcd --name a --initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380 --initial-cluster-state=existing\n",
   );
   expect(flags.environment).toBe('ETCD_FORCE_NEW_CLUSTER="true"\n');
-  expect(() =>
-    editedUnit("etcd.service", "/usr/bin/etcd --config-file=/etc/etcd.yaml", args),
-  ).toThrow("uses a configuration file");
+  expect(() => editedUnit("etcd.service", "/usr/bin/etcd", args, true)).toThrow(
+    "uses a configuration file",
+  );
 });

@@ -8,6 +8,7 @@ import { type Message, say } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
 import { lastLine, queryNode, runReadOnly, runScript } from "../../access/run-script.ts";
+import { FLAG_FUNCTIONS } from "../flags.ts";
 import { type Component, processIdentity, type Scanner, scanProcesses } from "../processes.ts";
 import { editedUnit } from "./edited.ts";
 import { dropInDir, EDITED_ENVIRONMENT, EDITED_FILE, SERVICE_FUNCTIONS } from "./unit-scripts.ts";
@@ -94,7 +95,7 @@ export async function startEditedUnit(
   // `{ path=/usr/bin/etcd ; argv[]=/usr/bin/etcd --name a ; ignore_errors=no ; … }`
   const shown = await runReadOnly(
     machine,
-    'systemctl show -p ExecStart --value "$1"',
+    `${FLAG_FUNCTIONS}systemctl show -p ExecStart --value "$1"; fd_etcd_unit_flags "$1" | sed -n '/^--config-file=/p'`,
     [unit],
     ask,
     signal,
@@ -103,6 +104,7 @@ export async function startEditedUnit(
     unit,
     /argv\[\]=(.*?) ; ignore_errors=/s.exec(shown)?.[1] ?? "",
     args,
+    /^--config-file=/m.test(shown),
   );
   const folder = dropInDir(unit);
   await runScript(

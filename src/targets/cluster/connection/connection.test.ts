@@ -86,6 +86,13 @@ test("finds members, API servers and the front, and points the kubeconfig at the
   expect(fingerprint).toMatch(/^[0-9a-f]{64}$/);
 });
 
+test("a node's kubeconfig keeps the name that the front's certificate has", async () => {
+  const { connection } = await connect({ serverName: "kubernetes" });
+  expect(readFileSync(connection.kube?.kubeconfig ?? "", "utf8")).toContain(
+    "tls-server-name: kubernetes\n",
+  );
+});
+
 test("keys are owner-only and removed when the target is disposed", async () => {
   const { connection } = await connect();
   const files = [
@@ -142,7 +149,7 @@ test("external etcd or mismatched CAs yield no members and a stated limit", asyn
 
 test("a powered-off member keeps its remembered name", async () => {
   nodeOf("cp-2").onScript = () =>
-    "== process etcd.service /usr/bin/etcd\ne ETCD_NAME=second\ne ETCD_DATA_DIR=/data/\n";
+    "== process etcd.service /usr/bin/etcd\na name=second\na data-dir=/data/\n";
   const first = await connect();
   expect(first.members).toMatchObject([
     { name: "cp-1" },
@@ -199,7 +206,7 @@ test("a port that a run has journaled overrules the machine's own", async () => 
 });
 
 test("an etcd in Docker is queried but not controlled", async () => {
-  nodeOf("cp-2").onScript = () => "== process none /usr/local/bin/etcd\ne ETCD_NAME=etcd2";
+  nodeOf("cp-2").onScript = () => "== process none /usr/local/bin/etcd\na name=etcd2";
   const { members, allMembers } = await connect();
   expect([members, allMembers].map((each) => each.map(({ name }) => name))).toEqual([
     ["cp-1"],

@@ -1,6 +1,7 @@
 // Reads a node's versions and settings. Runs once per run, so it may be slow.
 
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { FLAG_FUNCTIONS } from "../../../nodes/layouts/flags.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import type { ControlPlaneRole } from "../../../nodes/layouts/processes.ts";
 import type { NodeScan } from "../context.ts";
@@ -27,7 +28,7 @@ export interface NodeFacts {
 
 /** Prints sections, each below a line `== NAME`. The arguments are pairs of a role and its pid. */
 function factsScript({ paths, shell }: Layout): string {
-  return `
+  return `${FLAG_FUNCTIONS}
 ${shell.programs}
 echo "== config"; cat ${paths.kubeletConfig} 2>/dev/null
 ${shell.manifests}
@@ -82,9 +83,7 @@ export function parseNodeFacts(node: string, text: string): NodeFacts {
     )[0],
     kubeletConfig: sectionLines("config").join("\n").trim(),
     args: (role) => {
-      const live = sectionLines(`args ${role}`).flatMap((each) =>
-        each === "" ? [] : [asFlag(each)],
-      );
+      const live = sectionLines(`args ${role}`).filter((each) => each !== "");
       return live.length > 0 ? live : manifestArgs(sectionLines(`manifest ${role}`));
     },
     image: (role) =>
@@ -100,12 +99,6 @@ function manifestArgs(lines: readonly string[]): readonly string[] {
   return items.filter(
     (item, at) => item.startsWith("--") || (item !== "" && /^--[^=]+$/.test(items[at - 1] ?? "")),
   );
-}
-
-/** Converts `ETCD_ELECTION_TIMEOUT=5000` to the equivalent flag. */
-function asFlag(line: string): string {
-  const [, name, value = ""] = /^ETCD_([A-Z_]+)=(.*)$/.exec(line) ?? [];
-  return name === undefined ? line : `--${name.toLowerCase().replaceAll("_", "-")}=${value}`;
 }
 
 /** Top-level settings of a kubelet's configuration, as they are written. */

@@ -7,7 +7,7 @@ for dir in /proc/[0-9]*; do
   name=
   { read -r name < "$dir/comm"; } 2>/dev/null
   [ "$name" = kubelet ] && [ "$dir/ns/net" -ef /proc/1/ns/net ] || continue
-  given=$(tr '\000' '\n' < "$dir/cmdline" | sed -n -e 's/^--kubeconfig=//p' -e '/^--kubeconfig$/{n;p;}' | tail -n 1)
+  given=$(fd_process_flags "${dir##*/}" | fd_flag kubeconfig)
   [ -z "$given" ] || file=$dir/root$given
 done
 sed 's/#.*//' "$file" | tr -d "\"'" | grep -oE '(^|[ ,{])server: *https?://[^ ,}]+' | sed 's/^.\{0,1\}server: *//'

@@ -3,13 +3,14 @@
 import { isIP } from "node:net";
 import type { KubeletServer } from "../../../core/target/kubelet-server.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { FLAG_FUNCTIONS } from "../../../nodes/layouts/flags.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { isLocalHost, urlHost, urlPort } from "../../../util/net/address.ts";
 
 const READ_MS = 15_000;
 const HTTPS_PORT = 443;
-const PRINT_SERVERS = readScript(import.meta.url, "kubelet-server.sh");
+const PRINT_SERVERS = FLAG_FUNCTIONS + readScript(import.meta.url, "kubelet-server.sh");
 
 /**
  * Reads the kubelet's server and its addresses. Null unless the kubeconfig names exactly one

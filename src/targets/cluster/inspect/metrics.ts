@@ -16,6 +16,7 @@ import type { KubeObject } from "../../../core/kube/objects.ts";
 import type { MetricsPage, ReadMetrics } from "../../../core/target/metrics.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
+import { FLAG_FUNCTIONS } from "../../../nodes/layouts/flags.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
@@ -31,7 +32,8 @@ const NOT_RUNNING = 4;
  * kubelet client certificate $4, or else kubeconfig $5. The server certificate is self-signed and
  * local, so it isn't verified.
  */
-const READ = readScript(import.meta.url, "read-metrics.sh", { NOT_RUNNING, NO_CLIENT });
+const READ =
+  FLAG_FUNCTIONS + readScript(import.meta.url, "read-metrics.sh", { NOT_RUNNING, NO_CLIENT });
 
 /** Reads the metrics of etcd, the control plane components and kubelets. */
 export function clusterMetrics(options: {

@@ -6,11 +6,11 @@ short=$(printf %.15s "$1")
 for each in /proc/[0-9]*; do
   read -r comm 2>/dev/null <"$each/comm" || continue
   [ "$comm" = "$short" ] || continue
-  found=$(tr '\0' '\n' 2>/dev/null <"$each/cmdline") && [ -n "$found" ] && break
+  found=$(fd_process_flags "${each##*/}") && [ -n "$found" ] && break
 done
 [ -n "$found" ] || exit __NOT_RUNNING__
-port=$(printf '%s\n' "$found" | sed -n -e 's/^--secure-port=//p' -e '/^--secure-port$/{n;p;}' | tail -n 1)
-host=$(printf '%s\n' "$found" | sed -n -e 's/^--bind-address=//p' -e '/^--bind-address$/{n;p;}' | tail -n 1)
+port=$(printf '%s\n' "$found" | fd_flag secure-port)
+host=$(printf '%s\n' "$found" | fd_flag bind-address)
 case $host in ''|0.0.0.0|::) host=127.0.0.1 ;; *:*) host="[$host]" ;; esac
 url="https://$host:${port:-$2}"
 if command -v curl >/dev/null; then

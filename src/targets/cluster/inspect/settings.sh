@@ -1,6 +1,6 @@
 # Prints the wanted settings for settings.ts to parse. Secrets stay on the node.
 # $1: a salt. $2: the wanted settings, as words ROLE:FLAG:READING. Then pairs of a role and its pid.
-# Needs the function print_arguments.
+# Needs flags.sh and the function print_arguments.
 # shellcheck shell=sh
 
 salt=$1
@@ -33,31 +33,18 @@ is_newer_than_process() {
 } 2>/dev/null
 
 # Turns arguments into lines `ROLE FLAG VALUE`. The flag "-" says that the role was found.
-split_flags() {
-  awk '
-    function flush(value) { if (flag != "") print role, flag, value; flag = "" }
-    /^== args / { flush("true"); role = $3; found = 0; next }
-    $0 == "" { next }
-    !found { found = 1; print role, "-" }
-    /^ETCD_[A-Z_]+=/ { at = index($0, "="); $0 = "--" tolower(substr($0, 6, at - 6)) substr($0, at) }
-    !/^--?[a-z]/ { flush($0); next }
-    {
-      flush("true"); sub(/^--?/, ""); at = index($0, "=")
-      flag = at ? substr($0, 1, at - 1) : $0; gsub(/_/, "-", flag)
-      if (at) flush(substr($0, at + 1))
-    }
-    END { flush("true") }'
+list_flags() {
+  awk '/^== args / { role = $3; found = 0; next } $0 == "" { next } !found { found = 1; print "== " role } { print }' |
+    fd_split_flags |
+    awk '/^== / { role = $2; print role, "-"; next } { sub(/^--/, ""); sub(/=/, " "); print role, $0 }'
 }
 
-# Adds the settings that etcd and the scheduler take from a file, and a replaced kubeconfig.
+# Adds the kubeconfig in the scheduler's file, and notes files that are unreadable or replaced.
 add_config_files() {
   while read -r role flag value; do
     printf '%s %s %s\n' "$role" "$flag" "$value"
     case $role:$flag in
-    etcd:config-file)
-      locate "$value" || { echo "etcd !"; continue; }
-      sed 's/ #.*//' "$file" | tr -d "\"'" | sed -n 's/^\([a-z-]*\): *\([^ ].*\)/etcd \1 \2/p'
-      ;;
+    etcd:config-file) locate "$value" || echo "etcd !" ;;
     *:kubeconfig)
       # A pod keeps a mounted file that was replaced, and gets the new one at its next start.
       locate "$value"
@@ -141,7 +128,7 @@ print_reading() {
   esac
 }
 
-print_arguments "$@" 2>/dev/null | split_flags | add_config_files | while read -r role flag value; do
+print_arguments "$@" 2>/dev/null | list_flags | add_config_files | while read -r role flag value; do
   case $flag in -) echo "+ $role" ;; !) echo "! $role" ;; esac
   case $wanted in *" $role:$flag:"*) ;; *) continue ;; esac
   reading=${wanted#*" $role:$flag:"}

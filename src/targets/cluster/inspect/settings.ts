@@ -8,6 +8,7 @@ import type {
 } from "../../../core/target/process-settings.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { runReadOnly } from "../../../nodes/access/run-script.ts";
+import { FLAG_FUNCTIONS } from "../../../nodes/layouts/flags.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import type { NodeProcess } from "../../../nodes/layouts/processes.ts";
 import { readScript } from "../../../system/read-script.ts";
@@ -30,7 +31,7 @@ export async function readMachineSettings(
   signal: AbortSignal,
 ): Promise<MachineSettings> {
   const [admin] = paths.adminKubeconfigs;
-  const script = `print_arguments() {
+  const script = `${FLAG_FUNCTIONS}print_arguments() {
 ${shell.arguments}
 ${shell.serverSettings ?? ""}
 [ ! -e ${admin} ] || printf '%s\\n' "== args admin" "--kubeconfig=${admin}"

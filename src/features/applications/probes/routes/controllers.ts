@@ -1,11 +1,13 @@
 // Finds the Service of the proxy, such as ingress-nginx, that serves an Ingress or Gateway.
 // Kubernetes records no link between the two, and on kind a LoadBalancer gets no address that a
 // route's status could name.
+
 import { isForClients } from "../../../../core/application/client-services.ts";
 import { clientPorts, maySpeakHttp, type Port } from "../../../../core/application/ports.ts";
 import { type AppWorkload, isHeadless } from "../../../../core/application/workloads.ts";
 import type { KubeObject } from "../../../../core/kube/objects.ts";
 import { isExposed } from "../../../../core/kube/service-purpose.ts";
+import { parseFlags } from "../../../../util/flags.ts";
 import { findProtocol, findRepository } from "../protocols.ts";
 import type { Controller, ControllerPort } from "./rule.ts";
 
@@ -88,13 +90,9 @@ function rateFit(candidate: Controller, routeClass: RouteClass | undefined): num
   if (routeClass === undefined) return Number(products.some(runs));
   const { metadata, spec } = routeClass;
   const controller = spec?.controller ?? spec?.controllerName;
-  const isConfigured = listArguments(candidate)
-    .flatMap(
-      (each) =>
-        /^--[\w.-]*(?:(?:ingress|controller|gateway)[.-]?class(?:-?name)?)=(.+)/i.exec(each)?.[1] ??
-        [],
-    )
-    .some((value) => value === metadata.name || value === controller);
+  const isConfigured = parseFlags(listArguments(candidate))
+    .filter(({ name }) => /(?:ingress|controller|gateway)[.-]?class(?:-?name)?$/i.test(name))
+    .some(({ value }) => value === metadata.name || value === controller);
   if (controller === undefined)
     return Number(products.includes(metadata.name) && runs(metadata.name)) + Number(isConfigured);
   const sharesLabel = (key: string): boolean =>

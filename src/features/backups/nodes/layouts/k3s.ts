@@ -1,9 +1,11 @@
 // Rebuilds a k3s cluster. The authorities are inside the snapshot, encrypted with the server's
 // token.
+
 import { type AnyObject, getPath, getString } from "../../../../core/kube/api-signs.ts";
 import { CONTROL_PLANE_LABEL } from "../../../../core/kube/node-roles.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { type Message, say } from "../../../../text/say.ts";
+import { type Flag, parseFlags } from "../../../../util/flags.ts";
 import { parseJson } from "../../../../util/json.ts";
 import type {
   Blueprint,
@@ -14,11 +16,9 @@ import type {
 } from "./blueprint.ts";
 import { nodeAddresses } from "./blueprint.ts";
 import {
-  type Flag,
   findFlagFiles,
   installFiles,
   isPortable,
-  parseFlags,
   scriptPart,
   toApiSettings,
   writeYaml,

@@ -1,14 +1,16 @@
 // Derives a new control plane's kubeadm configuration. Flags come from the static pods, since
 // people edit those without telling kubeadm. Source:
 // cmd/kubeadm/app/phases/controlplane/manifests.go and volumes.go.
+
 import { posix } from "node:path";
 import { parseDocument } from "yaml";
 import { type AnyObject, getObjects, getPath, getString } from "../../../../core/kube/api-signs.ts";
 import { PKI } from "../../../../nodes/layouts/kubeadm/paths.ts";
+import { type Flag, parseFlags } from "../../../../util/flags.ts";
 import { isObject } from "../../../../util/json.ts";
 import type { ApiSetting, ClusterSetup, KitFile } from "./blueprint.ts";
 import { nodeAddresses } from "./blueprint.ts";
-import { type Flag, findFlagFiles, isPortable, parseFlags, toApiSettings } from "./steps.ts";
+import { findFlagFiles, isPortable, toApiSettings } from "./steps.ts";
 
 const COMPONENTS = {
   apiServer: "kube-apiserver",

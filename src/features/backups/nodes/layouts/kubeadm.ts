@@ -1,8 +1,10 @@
 // Rebuilds a kubeadm cluster: keys first, then etcd, then `kubeadm init` on the restored data.
+
 import { getPath, getString } from "../../../../core/kube/api-signs.ts";
 import { PKI } from "../../../../nodes/layouts/kubeadm/paths.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
+import { parseFlags } from "../../../../util/flags.ts";
 import { shellWords } from "../../../../util/shell-words.ts";
 import type {
   Blueprint,
@@ -17,7 +19,7 @@ import {
   isDefaultFlag,
   type KubeadmConfig,
 } from "./kubeadm-config.ts";
-import { installFiles, parseFlags, scriptPart, toApiSettings, writeYaml } from "./steps.ts";
+import { installFiles, scriptPart, toApiSettings, writeYaml } from "./steps.ts";
 
 /** The preflight checks that a container may fail. */
 const IGNORED_CHECKS = [

@@ -1,42 +1,16 @@
 // Parts of the rebuild procedures that distributions share.
+
 import { posix } from "node:path";
 import { stringify } from "yaml";
 import { say } from "../../../../text/say.ts";
+import type { Flag } from "../../../../util/flags.ts";
 import { redact } from "../../../../util/redact.ts";
 import { shellWords } from "../../../../util/shell-words.ts";
 import type { ApiSetting, KitFile, PlacedFile } from "./blueprint.ts";
 
-export interface Flag {
-  readonly name: string;
-  readonly value: string;
-}
-
 /** Flags whose value looks like a file's path, but is a folder, an output or a key in etcd. */
 const NOT_AN_INPUT =
   /(^|-)(dir|prefix)$|^(audit-log-path|log-file|debug-socket-path|write-config-to|etcd-servers-overrides)$/;
-
-/**
- * Reads `--name=value`, `--name value` and `--name`. The value of k3s's `--kubelet-arg` and its
- * like may begin with dashes.
- */
-export function parseFlags(words: readonly unknown[]): readonly Flag[] {
-  const takesFlag = (word = ""): boolean => /^--[\w-]+-arg$/.test(word);
-  return words.map(String).flatMap((word, index, all) => {
-    const [, name, value] = /^--?([a-z][\w-]*)(?:=(.*))?$/s.exec(word) ?? [];
-    const next = all[index + 1];
-    if (name === undefined || takesFlag(all[index - 1])) return [];
-    if (!takesFlag(word))
-      return [
-        { name, value: value ?? (next === undefined || next.startsWith("-") ? "true" : next) },
-      ];
-    // k3s also splits such a value at its equals sign, if it was a word of its own.
-    const rest =
-      /^--[^=]*$/.test(next ?? "") && all[index + 2]?.startsWith("-") === false
-        ? `=${all[index + 2]}`
-        : "";
-    return [{ name, value: `${next ?? ""}${rest}` }];
-  });
-}
 
 export function findFlagFiles(
   program: string,

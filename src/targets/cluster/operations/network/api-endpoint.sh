@@ -2,8 +2,7 @@
 # shellcheck shell=sh
 
 # The kubeconfig's path differs between providers, so fall back to the kubelet's flag.
-# shellcheck disable=SC2020 # Both characters become newlines.
-[ -e "$1" ] || set -- "$(tr '\0=' '\n\n' < "/proc/$(systemctl show -p MainPID --value kubelet)/cmdline" | sed -n '/^--kubeconfig$/{n;p;}')"
+[ -e "$1" ] || set -- "$(fd_process_flags "$(systemctl show -p MainPID --value kubelet)" | fd_flag kubeconfig)"
 server=$(sed -n -e 's|^ *server: *https://||p' -e 's|^ *"ServerURL": *"https://\([^"]*\).*|\1|p' "$1" 2>/dev/null | head -n 1)
 case $server in
 \[*) host=${server#[}; host=${host%%]*} ;;

@@ -3,6 +3,7 @@
 import { isIP } from "node:net";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runReadOnly } from "../../../../nodes/access/run-script.ts";
+import { FLAG_FUNCTIONS } from "../../../../nodes/layouts/flags.ts";
 import type { Layout } from "../../../../nodes/layouts/layout.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { say } from "../../../../text/say.ts";
@@ -16,7 +17,7 @@ exit 0`;
  * Prints the kubelet's API host from file $1, then all its addresses, then the node's own
  * addresses.
  */
-const FRONT = readScript(import.meta.url, "api-endpoint.sh");
+const FRONT = FLAG_FUNCTIONS + readScript(import.meta.url, "api-endpoint.sh");
 
 /**
  * Networks routed through one of these addresses, meaning other nodes' pods. Empty with a tunnelled

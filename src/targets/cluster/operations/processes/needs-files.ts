@@ -2,6 +2,8 @@
 // such as certificates, must still exist, and its settings must be those that it started with.
 
 import { queryNode } from "../../../../nodes/access/run-script.ts";
+import { FLAG_FUNCTIONS } from "../../../../nodes/layouts/flags.ts";
+import type { Keeper } from "../../../../nodes/layouts/keeper.ts";
 import { type Component, filterByRole } from "../../../../nodes/layouts/processes.ts";
 import type { NeedCheck } from "../../../../operations/need-checks.ts";
 import { readScript } from "../../../../system/read-script.ts";
@@ -9,18 +11,18 @@ import { joinNames } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import type { ClusterContext } from "../../context.ts";
 
-const PRINT_MISSING = readScript(import.meta.url, "missing-files.sh");
-const PRINT_CHANGED = readScript(import.meta.url, "changed-files.sh");
+const PRINT_MISSING = FLAG_FUNCTIONS + readScript(import.meta.url, "missing-files.sh");
+const PRINT_CHANGED = FLAG_FUNCTIONS + readScript(import.meta.url, "changed-files.sh");
 
 /**
- * Requires the files that a running process's flags name. It read them when it started, so it runs
+ * Requires the files that a running process's settings name. It read them when it started, so it runs
  * on without them, or with their old content, but no undo could start it like that again.
  */
 export function needsStartFiles(
-  component: Component,
+  component: Component & Pick<Keeper, "logUnit">,
   context: Pick<ClusterContext, "scan">,
 ): NeedCheck {
-  const { machine, role } = component;
+  const { machine, role, logUnit = "" } = component;
   return {
     on: machine.name,
     what: say`the files that ${role}'s flags name`,
@@ -29,7 +31,8 @@ export function needsStartFiles(
       const newest = filterByRole(component, await context.scan(machine, signal)).at(-1);
       if (newest === undefined) return { ok: true, found: say`none` };
       const listFiles = async (script: string): Promise<readonly string[]> => {
-        const { stdout } = await queryNode(machine, script, [String(newest.pid)], {}, signal);
+        const args = [String(newest.pid), logUnit];
+        const { stdout } = await queryNode(machine, script, args, {}, signal);
         return stdout.split("\n").filter((line) => line !== "");
       };
       const [missing, changed] = await Promise.all([
