@@ -3,7 +3,7 @@
 import { NODE_GRACE, settingMs } from "../core/target/settings.ts";
 import type { TargetFacts } from "../core/target/target.ts";
 import { formatDuration, parseDuration } from "../util/duration.ts";
-import { flagValue } from "../util/flags.ts";
+import { flagValue } from "../util/os/flags.ts";
 import { formatSize } from "../util/size.ts";
 
 /** Values with their units, by setting name. */

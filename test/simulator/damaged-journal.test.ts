@@ -21,7 +21,7 @@ function damage(bytes: Buffer, pick: Pick): Buffer {
   const lines = [...text.matchAll(wanted)];
   const { index: from = 0, 0: line = "" } = lines[pick(lines.length)] ?? {};
   const at = from + pick(line.length);
-  const byte = [..."x7\n\0"].filter((each) => each !== text[at])[pick(3)];
+  const byte = ["x", "7", "\n", "\0"].filter((each) => each !== text[at])[pick(3)];
   const damaged = [
     `${text.slice(0, at)}${byte}${text.slice(at + 1)}`,
     text.slice(0, from) + text.slice(from + line.length),

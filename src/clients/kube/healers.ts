@@ -16,7 +16,7 @@ import type { Permission } from "../../core/kube/permission.ts";
 import type { Healer } from "../../core/target/precautions.ts";
 import { type Message, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
-import { flagValue } from "../../util/flags.ts";
+import { flagValue } from "../../util/os/flags.ts";
 import { HEALER_RESOURCES } from "./healer-resources.ts";
 
 const MINUTE_MS = 60_000;

@@ -1,6 +1,6 @@
 // The settings of etcd that decide whether an acknowledged write survives a restart.
 
-import { flagValue } from "../../util/flags.ts";
+import { flagValue } from "../../util/os/flags.ts";
 
 const SWITCHES = ["unsafe-no-fsync", "force-new-cluster"] as const;
 const FOLDERS = ["data-dir", "wal-dir"] as const;

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { scratchFolder } from "../../../test/support/scratch-folder.ts";
-import { parseFlags } from "../../util/flags.ts";
+import { parseFlags } from "../../util/os/flags.ts";
 import { FLAG_FUNCTIONS } from "./flags.ts";
 
 function call(script: string, ...args: readonly string[]): string {

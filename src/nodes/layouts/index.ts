@@ -1,7 +1,7 @@
 // The Kubernetes distributions whose nodes Firedrill knows, and the choice between them.
 import { getString } from "../../core/kube/api-signs.ts";
-import { flagValue } from "../../util/flags.ts";
 import { parseJson } from "../../util/json.ts";
+import { flagValue } from "../../util/os/flags.ts";
 import { k3s } from "./k3s/index.ts";
 import { kubeadm } from "./kubeadm/index.ts";
 import type { Layout } from "./layout.ts";

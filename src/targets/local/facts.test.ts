@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { flagValue } from "../../util/flags.ts";
+import { flagValue } from "../../util/os/flags.ts";
 import { kubeFacts } from "./kube/facts.ts";
 import type { TargetKubernetes } from "./target-kubernetes.ts";
 

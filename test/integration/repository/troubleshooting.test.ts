@@ -22,6 +22,7 @@ const FRAGMENTS = [
   "and no undo was recorded",
   "and the undo failed:",
   "The run stays open, and its fault may still be active.",
+  "may be in place, because the journal has lost lines",
   "which can't answer without them",
   "its contexts are",
   "check that an API server is running at",

@@ -7,9 +7,9 @@ import type { OwnerReference, Pod } from "../../../core/kube/objects.ts";
 import { findController, ownerKey } from "../../../core/kube/pod-owner.ts";
 import { isLive, isPodHealthy } from "../../../core/kube/pod-status.ts";
 import { say } from "../../../text/say.ts";
-import { flagValue } from "../../../util/flags.ts";
 import { isObject } from "../../../util/json.ts";
 import { urlHost } from "../../../util/net/address.ts";
+import { flagValue } from "../../../util/os/flags.ts";
 import { parseQuantity } from "../../../util/parse-quantity.ts";
 import {
   type Controller,

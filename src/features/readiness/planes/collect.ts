@@ -11,8 +11,8 @@ import type {
 import type { Target } from "../../../core/target/target.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
 import { orUnknown } from "../../../util/attempt.ts";
-import { flagValues } from "../../../util/flags.ts";
 import { parseJson } from "../../../util/json.ts";
+import { flagValues } from "../../../util/os/flags.ts";
 import { randomHex } from "../../../util/random.ts";
 import type { Read } from "../../predictions/read/missing.ts";
 import { missing } from "../../predictions/read/read-list.ts";

@@ -4,7 +4,7 @@ import { USUAL_LEASES } from "../../../core/kube/control-plane/leader-leases.ts"
 import type { Lease } from "../../../core/kube/objects.ts";
 import { say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { flagValue } from "../../../util/flags.ts";
+import { flagValue } from "../../../util/os/flags.ts";
 import { defineRule, type RuleFinding, type Unchecked } from "../rule.ts";
 
 /**

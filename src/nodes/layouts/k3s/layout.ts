@@ -1,7 +1,7 @@
 // Layout shared by k3s and RKE2.
 
 import { say } from "../../../text/say.ts";
-import { flagValue } from "../../../util/flags.ts";
+import { flagValue } from "../../../util/os/flags.ts";
 import { askMachine } from "../ask-machine.ts";
 import type { Service } from "../keeper.ts";
 import { ETCD_SETTINGS, type EtcdSetting, type FoundEtcd, type Layout } from "../layout.ts";

@@ -4,7 +4,7 @@
 
 import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
-import { parseFlags } from "../../../util/flags.ts";
+import { parseFlags } from "../../../util/os/flags.ts";
 import { dropInDir, EDITED_ENVIRONMENT } from "./unit-scripts.ts";
 
 /** Contents of a unit's drop-in files. */

@@ -6,8 +6,8 @@ import type { ApiPort } from "../../../core/target/restarts.ts";
 import type { ControlPlaneSettings, NodeMachine } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { orUnknown } from "../../../util/attempt.ts";
-import { flagValue } from "../../../util/flags.ts";
 import { isLocalHost, urlHost } from "../../../util/net/address.ts";
+import { flagValue } from "../../../util/os/flags.ts";
 import { parseNodeFacts } from "../inspect/facts-node.ts";
 import { recall, remember } from "./remembered.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { flagValue } from "../../../util/flags.ts";
+import { flagValue } from "../../../util/os/flags.ts";
 import { pkiPaths } from "../pki.ts";
 import { type TargetFile, targetPaths } from "../target-file.ts";
 import { componentSpecs, type TargetKubernetes } from "../target-kubernetes.ts";

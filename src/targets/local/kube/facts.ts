@@ -5,7 +5,7 @@ import { joinLimits } from "../../../core/limits.ts";
 import type { TargetFacts } from "../../../core/target/target.ts";
 import { controlPlaneConstants } from "../../../system/constants.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { flagValue } from "../../../util/flags.ts";
+import { flagValue } from "../../../util/os/flags.ts";
 import { processArguments } from "../../../util/process-identity.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
 import { componentSpecs, type TargetKubernetes } from "../target-kubernetes.ts";

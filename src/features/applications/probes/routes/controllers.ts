@@ -7,7 +7,7 @@ import { clientPorts, maySpeakHttp, type Port } from "../../../../core/applicati
 import { type AppWorkload, isHeadless } from "../../../../core/application/workloads.ts";
 import type { KubeObject } from "../../../../core/kube/objects.ts";
 import { isExposed } from "../../../../core/kube/service-purpose.ts";
-import { parseFlags } from "../../../../util/flags.ts";
+import { parseFlags } from "../../../../util/os/flags.ts";
 import { findProtocol, findRepository } from "../protocols.ts";
 import type { Controller, ControllerPort } from "./rule.ts";
 

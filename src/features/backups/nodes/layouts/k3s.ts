@@ -5,8 +5,8 @@ import { type AnyObject, getPath, getString } from "../../../../core/kube/api-si
 import { CONTROL_PLANE_LABEL } from "../../../../core/kube/node-roles.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { type Message, say } from "../../../../text/say.ts";
-import { type Flag, parseFlags } from "../../../../util/flags.ts";
 import { parseJson } from "../../../../util/json.ts";
+import { type Flag, parseFlags } from "../../../../util/os/flags.ts";
 import type {
   Blueprint,
   ClusterSetup,

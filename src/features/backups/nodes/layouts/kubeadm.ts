@@ -4,7 +4,7 @@ import { getPath, getString } from "../../../../core/kube/api-signs.ts";
 import { PKI } from "../../../../nodes/layouts/kubeadm/paths.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
-import { parseFlags } from "../../../../util/flags.ts";
+import { parseFlags } from "../../../../util/os/flags.ts";
 import { shellWords } from "../../../../util/shell-words.ts";
 import type {
   Blueprint,

@@ -3,7 +3,7 @@
 import { posix } from "node:path";
 import { stringify } from "yaml";
 import { say } from "../../../../text/say.ts";
-import type { Flag } from "../../../../util/flags.ts";
+import type { Flag } from "../../../../util/os/flags.ts";
 import { redact } from "../../../../util/redact.ts";
 import { shellWords } from "../../../../util/shell-words.ts";
 import type { ApiSetting, KitFile, PlacedFile } from "./blueprint.ts";
