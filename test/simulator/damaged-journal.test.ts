@@ -8,7 +8,7 @@ import { closeUnrecovered } from "../../src/runner/undo/recover.ts";
 import { seededRandom } from "../../src/util/random.ts";
 import { crashAt, type RecordedRun, recordCrashPoints } from "./crash-points.ts";
 import { givesAllClear, settle } from "./crash-rules.ts";
-import { listLeftovers, writeAsApplication } from "./inspect.ts";
+import { listLeftovers, writeThroughout } from "./inspect.ts";
 import { SEED } from "./simulate.ts";
 
 const ROUNDS = 24;
@@ -47,7 +47,7 @@ async function checkRound(run: RecordedRun, pick: Pick, hasCopy: boolean): Promi
   writeFileSync(active.journal, damaged);
 
   const problems: string[] = [];
-  const isLost = writeAsApplication(world, "/app/at-the-crash");
+  const listLosses = writeThroughout(world, "/app/at-the-crash");
   const hadFault = point.hasOpenStep && run.listDamage(world).length > 0;
   if (hadFault && (await givesAllClear(run, aftermath))) problems.push("status hides the fault");
   // A doubt must outlast the `recover` that found it.
@@ -55,7 +55,7 @@ async function checkRound(run: RecordedRun, pick: Pick, hasCopy: boolean): Promi
   await settle(world);
   if (lefts.some((left) => left.length === 0)) problems.push(...run.listDamage(world));
   if (hasCopy) problems.push(...lefts.flat());
-  if (isLost() && !point.hasOpenStep) problems.push("an acknowledged write was lost");
+  problems.push(...listLosses());
 
   for (const open of listActive(run.home))
     closeUnrecovered(open, "forgotten", {
@@ -125,8 +125,8 @@ test("a restore that may have completed is neither undone nor cleaned up", async
   );
   const upToThen = { ...run, points: run.points.slice(0, finished + 1) };
   const { world, recover } = await tear(upToThen, "step.finished", "step.settled");
-  const isLost = writeAsApplication(world, "/app/after-the-restore");
+  const listLosses = writeThroughout(world, "/app/after-the-restore");
   expect(await recover()).toContainEqual(expect.stringContaining("recover --forget"));
-  expect(isLost()).toBe(false);
+  expect(listLosses()).toEqual([]);
   expect(listLeftovers(world).join()).toContain("aside");
 });
