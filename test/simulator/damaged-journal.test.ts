@@ -128,5 +128,5 @@ test("a restore that may have completed is neither undone nor cleaned up", async
   const listLosses = writeThroughout(world, "/app/after-the-restore");
   expect(await recover()).toContainEqual(expect.stringContaining("recover --forget"));
   expect(listLosses()).toEqual([]);
-  expect(listLeftovers(world).join()).toContain("aside");
+  expect(listLeftovers(world).join()).toContain("-kept");
 });

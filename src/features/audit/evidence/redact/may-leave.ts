@@ -246,6 +246,10 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
   aborted: { kept: "by code voidsResult", masked: "reason message", inner: { parts: ADVISED } },
   note: { kept: "kind undoneByTimer name at hasWaitedEnough", masked: "text message" },
   remark: { kept: "kind by", masked: "text" },
+  "journal.salvaged": {
+    kept: "problem message keptAs",
+    inner: { unknown: { kept: "step", masked: "name" } },
+  },
   "recover.started": { kept: "by", masked: "reason message" },
   "run.finished": {
     kept: "outcome leftBroken",
