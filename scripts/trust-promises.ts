@@ -116,8 +116,8 @@ export const CLAIMS: readonly Claim[] = [
       "The real runner runs the shipped playbooks against a simulated cluster. We crash the runner after each operation and after each event in its journal, except for samples and guards' findings. Each of these moments is a crash point. CI repeats this for every commit.",
     ],
     limits: [
-      "The simulator has no shell scripts, kernels, SSH or timers on nodes, and doesn't model what happens inside a restore or a rebuild. Only its etcd is compared with the real program.",
-      "Undoing a restore or an upgrade loses the writes that were made since. That also happens if the runner dies after it has completed the restore or upgrade, but before it has cancelled the auto-undo timer.",
+      "The simulator has no shell scripts, kernels, SSH or timers on nodes, and doesn't model what happens inside a rebuild. Only its etcd is compared with the real program.",
+      "A client writes from each crash on. Its writes may be lost only to the rollback of an upgrade whose last node had not passed its gate.",
     ],
   },
   {

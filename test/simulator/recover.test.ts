@@ -419,22 +419,10 @@ test.each([
   },
 );
 
-test("the operator is told what to restart, and of harmless leftovers", async () => {
+test("the operator is told of harmless leftovers", async () => {
   const progress: Text[] = [];
-  const restored = {
-    step: "s1",
-    phase: "recover",
-    index: 0,
-    op: WAIT,
-    exact: "",
-    startedAtMs: 0,
-    tookMs: 0,
-    ok: true,
-    evidence: null,
-  } as const;
   const active = deadRun(
     fault({ undo: [{ op: "data.bringBack", member: "m1", tag: "fd-ab12-1" }] }),
-    { type: "act", data: restored },
   );
   const target = {
     ...memoryTarget({ kubernetes: "own" }),
@@ -442,7 +430,7 @@ test("the operator is told what to restart, and of harmless leftovers", async ()
     perform: async () => null,
   };
   await recover(active, target, { onProgress: (line) => progress.push(line) });
-  expect(texts(progress)).toEqual(saying("undoing", "Restart every kubelet", "a rule"));
+  expect(texts(progress)).toEqual(saying("undoing", "a rule"));
 });
 
 test.each([
@@ -471,15 +459,11 @@ test("a completed step's timer is disarmed even if the target can't list its tim
     { type: "step.settled", data: { step: "s1" } },
   );
   const disarmed: string[] = [];
-  const progress: string[] = [];
   const target: Target = {
     ...memoryTarget(),
     undoTimers: () => Promise.reject(new Error("no answer")),
     disarmUndoTimer: async (id) => disarmed.push(id) > 0,
   };
-  await recover(active, target, { onProgress: (text) => void progress.push(messageText(text)) });
+  await recover(active, target);
   expect(disarmed).toEqual(["r1/s1"]);
-  expect(progress).toContain(
-    'could not check whether the auto-undo timer for "Restore" has already fired',
-  );
 });

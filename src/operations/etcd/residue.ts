@@ -9,6 +9,7 @@ import type { Op } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { Residue, UndoTimerState } from "../../core/target/target.ts";
 import type { LinkView } from "../../core/target/view.ts";
+import { printArgv } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 import { KEY_PREFIX, type RunKeys } from "./run-keys.ts";
 
@@ -89,9 +90,15 @@ function keptResidue(tag: string, copies: readonly AsideFound[]): Residue {
       .join("; ");
   const [where, swaps] = [listByMember("path"), listByMember("swap")];
   const what = isKeptTag(tag)
-    ? say`etcd's data from before the restore is kept (${where}). Delete it when you no longer need it. The way back to it loses all newer writes: stop every API server and every member, swap the data (${swaps}), and start them again`
+    ? say`etcd's data from before the restore is kept (${where}). Delete it when you no longer need it. The way back to it loses all newer writes: stop every API server and every member, swap the data (${swaps}), and start them again. Under Kubernetes, then restart every kubelet and your operators`
     : say`the data of the restored etcd, which failed, is kept (${where}). Delete it when you no longer need it`;
   return { kind: "data-kept", tag, ...recordField("what", what), fix: [], harmless: true };
+}
+
+/** The command that puts `old` in the place of `live`, which a member may lack, and keeps both. */
+export function describeSwap(live: string, old: string, newer: string): string {
+  const keep = `{ ${printArgv(["test", "!", "-e", live])} || ${printArgv(["mv", live, newer])}; }`;
+  return `${keep} && ${printArgv(["mv", old, live])}`;
 }
 
 /** The error for a plain start of a member whose data is aside. It would found an empty cluster. */

@@ -2,7 +2,7 @@
 
 import { forceNewCluster } from "../../core/operations/builders.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import { findMember } from "../../core/target/view.ts";
+import { findMember, memberMachine } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
@@ -30,9 +30,12 @@ export async function revive(
     signal.throwIfAborted();
     // A member that has joined may hold writes that the survivor lacks.
     const view = await context.readState(signal);
-    const mayHaveJoined =
-      others.some((name) => findMember(view, name)?.running !== false) ||
-      view.machines?.some(({ power }) => power !== "running") === true;
+    const mayHaveJoined = others.some((name) => {
+      const other = findMember(view, name);
+      if (other === undefined || other.running) return true;
+      const machine = view.machines?.find((each) => each.name === memberMachine(other));
+      return machine !== undefined && machine.power !== "running";
+    });
     if (mayHaveJoined) throw error;
   }
   // After a kill, --force-new-cluster could discard the last acknowledged write.

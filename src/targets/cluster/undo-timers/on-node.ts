@@ -85,7 +85,10 @@ export async function holdOnNode(
   await callOnNode(machine, TURN_SCRIPT, [timerDir(undoTimer.id), "hold"], ARM_MS, signal);
 }
 
-/** Lets a timer that was held fire again, at its original deadline. */
+/**
+ * Lets a timer that was held fire again, at its original deadline. If that has passed, the step's
+ * own deadline has too, and the runner arms a new timer.
+ */
 export async function resumeOnNode(
   machine: NodeMachine,
   undoTimer: UndoTimer,

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import {
   existsSync,
   mkdirSync,
@@ -304,4 +305,13 @@ test("kept data is out of an undo's reach, until it is released", async () => {
     await perform("bringBack");
   }
   expect([content(), beside()]).toEqual(["original", ["data", `data.${TAG}-restored`]]);
+});
+
+test.each([true, false])("the printed way back works, if the member has data: %s", async (has) => {
+  await perform("setAside");
+  if (has) fill("restored");
+  await performDataOp({ op: "data.keep", member: "m1", tag: TAG }, context, never);
+  const [kept] = await findAsides(context, ["m1"]);
+  execFileSync("sh", ["-c", kept?.swap ?? "false"]);
+  expect([content(), beside()]).toEqual(["original", has ? ["data", "data.newer"] : ["data"]]);
 });

@@ -7,7 +7,11 @@ import { lstat, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { createError, FiredrillError } from "../../../core/errors.ts";
 import { keptTag, restoredTag } from "../../../core/etcd/kept-data.ts";
-import { type AsideFound, refuseEmptyStart } from "../../../operations/etcd/residue.ts";
+import {
+  type AsideFound,
+  describeSwap,
+  refuseEmptyStart,
+} from "../../../operations/etcd/residue.ts";
 import { snapshotTool } from "../../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -127,8 +131,7 @@ export async function findAsides(
       .map((name) => ASIDE.exec(name.slice(prefix.length))?.[1]);
     for (const tag of new Set(tags.filter((each) => each !== undefined))) {
       const path = asidePath(data, tag);
-      const swap = `${printArgv(["mv", data, `${data}.newer`])} && ${printArgv(["mv", path, data])}`;
-      found.push({ member, tag, path, swap });
+      found.push({ member, tag, path, swap: describeSwap(data, path, `${data}.newer`) });
     }
   }
   return found;

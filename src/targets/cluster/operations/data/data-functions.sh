@@ -11,9 +11,10 @@ fd_used_kib() { du -sk "$1" | { read -r fd_used fd_rest; echo "$fd_used"; }; }
 # Earlier versions set the whole data folder aside, next to the original.
 fd_is_old() { [ -e "$fd_data.$1" ] || [ -e "$fd_data.$1.discarded" ]; }
 
+# k3s creates its folder before it joins, and founds a cluster unless that folder holds a log.
 find_data() {
   set -- "$fd_data"/.fd-*
-  if [ ! -e "$fd_live" ] && [ -e "$1" ]; then echo aside; else echo fine; fi
+  if [ -e "$fd_data/member" ] || [ -e "$fd_live/member/wal" ] || [ ! -e "$1" ]; then echo fine; else echo aside; fi
 }
 
 set_data_aside() {

@@ -26,6 +26,7 @@ import type { Json } from "../../../../util/json.ts";
 import type { ClusterContext, NodeScan } from "../../context.ts";
 import { clusterOperations } from "../index.ts";
 import { dataFamily } from "./index.ts";
+import { DATA_FUNCTIONS } from "./scripts.ts";
 
 const signal = new AbortController().signal;
 const TAG = "fd-ab12-1";
@@ -393,4 +394,15 @@ test("a member whose data is aside isn't started, because it would found an empt
   await expect(perform({ op: "member.start", member: "cp-1" })).rejects.toMatchObject({
     code: "DATA_DIR_UNUSABLE",
   });
+});
+
+test("a k3s server that has only begun to join has no data", () => {
+  const findData = () =>
+    shell(`fd_moves=etcd fd_data=$1\n${DATA_FUNCTIONS}\nfind_data`, [root]).stdout;
+  rmSync(join(data(), "member"), { recursive: true });
+  mkdirSync(join(root, `.${TAG}-kept`));
+  writeFileSync(join(data(), "name"), "server-1");
+  expect(findData()).toBe("aside\n");
+  mkdirSync(join(data(), "member", "wal"), { recursive: true });
+  expect(findData()).toBe("fine\n");
 });

@@ -12,7 +12,11 @@ import { needsByteSearch, needsNodeSpace } from "../../../../nodes/access/node-n
 import { runReadOnly, runScript } from "../../../../nodes/access/run-script.ts";
 import { pkiAside } from "../../../../nodes/layouts/own-paths.ts";
 import { isRunning } from "../../../../nodes/layouts/processes.ts";
-import { asidesResidue, refuseEmptyStart } from "../../../../operations/etcd/residue.ts";
+import {
+  asidesResidue,
+  describeSwap,
+  refuseEmptyStart,
+} from "../../../../operations/etcd/residue.ts";
 import { needsNothing } from "../../../../operations/op-table.ts";
 import { printArgv } from "../../../../system/exec.ts";
 import { type Message, say } from "../../../../text/say.ts";
@@ -181,14 +185,12 @@ function dataResidue(
     nodes.flatMap(({ node, scan }) =>
       scan.dataAsides.map((aside) => {
         const live = `${dirname(aside.path)}/${liveFolder}`;
-        const moves = [
-          ["mv", live, `${aside.path}/newer`],
-          ["mv", `${aside.path}/member`, live],
+        const swap = [
+          describeSwap(live, `${aside.path}/member`, `${aside.path}/newer`),
           ...(scan.pkiAsides.includes(aside.tag)
-            ? [["cp", "-a", `${pkiAside(aside.tag)}/.`, keysFolder]]
+            ? [printArgv(["cp", "-a", `${pkiAside(aside.tag)}/.`, keysFolder])]
             : []),
-        ];
-        const swap = moves.map((argv) => printArgv(argv)).join(" && ");
+        ].join(" && ");
         return { ...aside, member: memberOn(node), swap };
       }),
     ),
