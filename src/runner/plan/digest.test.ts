@@ -17,7 +17,7 @@ test.each<[string, object, (edit: object) => string, string]>([
     "a plan",
     PLAN_FIELDS,
     (edit) => digest(edit),
-    "digestVersion playbook parameters target seed suppliedParts accept workloadsDigest steps",
+    "digestVersion playbook parameters secretsDigest target seed suppliedParts accept workloadsDigest steps",
   ],
   [
     "a step",
