@@ -8,6 +8,7 @@ import { createError } from "../../../core/errors.ts";
 import { type AnyObject, getString } from "../../../core/kube/api-signs.ts";
 import { minorVersion } from "../../../core/versions.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
+import { UNIT_FUNCTIONS, UNITS } from "../../../nodes/layouts/timer-units.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { NODE_FOLDER, NODE_SNAPSHOT } from "../../backups/core/rebuild.ts";
@@ -18,12 +19,13 @@ import { exportVariables, type NewNode, type NewNodes, onEach } from "./new-node
 import type { Mirror } from "./seal.ts";
 
 const CLAIM = readScript(import.meta.url, "claim.sh", { FOLDER: NODE_FOLDER });
-const WIPE = readScript(import.meta.url, "wipe.sh", { FOLDER: NODE_FOLDER });
+const WIPE = UNIT_FUNCTIONS + readScript(import.meta.url, "wipe.sh", { FOLDER: NODE_FOLDER });
 /**
  * A spare machine wipes itself when its lease ends, which covers the loss of the runner's whole
  * machine or pod.
  */
-const WIPE_TIMER = `touch -d "+1 hour" lease; systemd-run -q --collect --unit firedrill-wipe --on-calendar minutely sh ${NODE_FOLDER}/wipe.sh due\n`;
+const WIPE_TIMER =
+  UNIT_FUNCTIONS + readScript(import.meta.url, "wipe-timer.sh", { FOLDER: NODE_FOLDER, UNITS });
 const LONG_MS = 600_000;
 
 export interface Stock {

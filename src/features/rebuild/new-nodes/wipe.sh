@@ -1,5 +1,5 @@
 # Deletes a copy from its node: keys, processes, files, and the seal last. With "keys", only the keys; "list" and "addresses" print what the node has.
-# With "due", it acts only once the lease has ended. It is appended to the distribution's node functions.
+# With "due", it acts only once the lease has ended. It is appended to the distribution's node functions and unit-functions.sh.
 # shellcheck shell=sh
 
 export LC_ALL=C PATH="$PATH:/usr/local/bin"
@@ -59,6 +59,6 @@ ip -4 route show | grep -vxFf routes | grep -vE '^default|proto (kernel|dhcp)' |
 hosts=$(grep -v ' # firedrill-rebuild$' /etc/hosts) && printf '%s\n' "$hosts" >/etc/hosts
 rm -f /etc/systemd/system/*.service.d/firedrill-seal.conf
 systemctl daemon-reload
-systemctl stop firedrill-wipe.timer 2>/dev/null
 for family in netdev inet; do ! nft list table "$family" firedrill_seal >/dev/null 2>&1 || nft delete table "$family" firedrill_seal || exit 1; done
+drop_unit firedrill-wipe
 rm -rf __FOLDER__

@@ -3,6 +3,7 @@
 
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { SIGNAL_SCRIPT } from "../../../nodes/layouts/processes.ts";
+import { UNIT_FUNCTIONS } from "../../../nodes/layouts/timer-units.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { scanScript } from "../inspect/scan-script.ts";
 import { API_FUNCTIONS, kubectlFunction } from "./api-functions.ts";
@@ -12,16 +13,6 @@ import { REWIND_FUNCTIONS } from "./rewind-functions.ts";
 /** A timer has no login environment. Flatcar keeps kubectl in /opt/bin. */
 export const SET_PATH =
   "export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin";
-
-/** systemd's folder for units that survive a reboot. */
-export const UNITS = "/etc/systemd/system";
-
-/**
- * `set_unit UNIT` enables and starts a unit; `drop_unit UNIT` removes it. Each reloads systemd once
- * (up to a second on a busy node): before starting a timer whose name was used before, and after
- * deleting its files, or a dead entry stays listed. `--no-reload` avoids a second reload.
- */
-export const UNIT_FUNCTIONS: string = readScript(import.meta.url, "unit-functions.sh", { UNITS });
 
 /**
  * Requires `fd_data` and `fd_service`, like a scan. A timer's folder holds `armed` until it fires,

@@ -8,12 +8,12 @@ import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { lastLine } from "../../../nodes/access/run-script.ts";
 import { UNDO_TIMERS_DIR } from "../../../nodes/layouts/own-paths.ts";
+import { UNIT_FUNCTIONS, UNITS } from "../../../nodes/layouts/timer-units.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { parseJson } from "../../../util/json.ts";
-import { UNIT_FUNCTIONS, UNITS } from "./functions.ts";
 import { type NodeScript, undoTimerScript } from "./script.ts";
 
 const recordSchema = z.strictObject({

@@ -1,4 +1,4 @@
-# Enables and removes the systemd units of an undo timer.
+# Enables and removes the systemd units of a timer.
 # shellcheck shell=sh
 
 set_unit() {
