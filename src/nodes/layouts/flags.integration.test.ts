@@ -37,3 +37,13 @@ test.each([
     `--config-file=${dir}/e --name=a --peer-cert-file=/p --cert-file=/c --initial-cluster=a=http://a,b=http://b`,
   );
 });
+
+test("a unit's quoted variable expands to all of its words", () => {
+  const systemctl = `systemctl() {
+    case $3 in
+    ExecStart) echo '{ argv[]=/etcd $ARGS ; ignore_errors=no }' ;;
+    Environment) echo 'A=1 "ARGS=--name a --data-dir /d" ETCD_B=2' ;;
+    esac
+  }`;
+  expect(call(`${systemctl}; fd_etcd_unit_flags etcd`)).toBe("--b=2 --name=a --data-dir=/d");
+});

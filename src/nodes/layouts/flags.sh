@@ -83,7 +83,8 @@ fd_environment_files() {
 # Prints the environment that the unit $1 would start with, one variable a line.
 fd_unit_environment() {
   {
-    systemctl show -p Environment --value "$1" | tr ' ' '\n'
+    # systemd quotes an assignment that has spaces.
+    systemctl show -p Environment --value "$1" | grep -oE '("([^"\\]|\\.)*"|[^ "])+'
     fd_environment_files "$1" | while IFS= read -r fd_file; do cat "$fd_file" 2>/dev/null; echo; done
   } | tr -d "\r\"'" | sed -e 's/^[[:space:]]*//' -e 's/[[:space:]]*$//'
 }

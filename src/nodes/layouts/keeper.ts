@@ -59,6 +59,8 @@ export interface Keeper extends Component {
 export interface EtcdKeeper extends Keeper {
   /** The reason it can't start with other arguments; absent if it can. */
   readonly whyNoStartWith?: Message;
+  /** Extra requirements for starting it with other arguments. */
+  readonly startWithNeeds?: readonly NeedCheck[];
   /**
    * Starts it with extra arguments, which the next `start` drops, and returns the process identity.
    * `scan` has just shown it is down.

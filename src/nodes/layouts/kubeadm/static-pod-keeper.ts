@@ -6,6 +6,7 @@ import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { runReadOnly } from "../../access/run-script.ts";
 import type { EtcdKeeper, EtcdProgram, Keeper } from "../keeper.ts";
+import { needsNoConfigFile } from "../needs-no-config-file.ts";
 import type { ControlPlaneRole } from "../processes.ts";
 import { HELD, MANIFESTS, ORIGINAL, STATIC_PODS } from "./paths.ts";
 import type { StaticPod } from "./static-pod.ts";
@@ -18,6 +19,9 @@ const ASK_MS = 60_000;
 const IMAGE = /^[\w][\w./:@-]*$/;
 /** The image named by the manifest, wherever that is now. */
 const FIND_IMAGE = readScript(import.meta.url, "scripts/find-image.sh");
+
+/** Lists those of the manifests that give etcd a config file, by a flag or a variable. */
+const FIND_CONFIG_FILE = `grep -lsE '^[^#]*(-config-file|ETCD_CONFIG_FILE)' "$@" || true`;
 
 /** $1 image, $2 folder. Copies its programs there, and prints their names. */
 const UNPACK_PROGRAMS = readScript(import.meta.url, "scripts/unpack-programs.sh");
@@ -62,6 +66,12 @@ export function etcdPodKeeper(machine: NodeMachine): EtcdKeeper {
   const { manifest } = pod;
   return {
     ...staticPodKeeper(machine, "etcd"),
+    startWithNeeds: [
+      needsNoConfigFile(machine, FIND_CONFIG_FILE, [
+        `${MANIFESTS}/${manifest}`,
+        `${HELD}/${manifest}`,
+      ]),
+    ],
     startWith: (args, scan, scanner, signal) => startEditedPod(pod, args, scan, scanner, signal),
     describeStartWith: (args, joining) => {
       const then = joining ? "; once it has joined, the original is put back" : "";

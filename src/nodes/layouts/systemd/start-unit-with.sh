@@ -1,11 +1,11 @@
-# Starts the held etcd unit $1 with other settings. Needs service-functions.sh.
+# Starts the held etcd unit $1 with other settings. Needs flags.sh and service-functions.sh.
 # shellcheck shell=sh
 
 start_unit_with() {
   fd_name=$1 fd_units=__UNITS__/$1.d
   shift
   fd_command=$(systemctl show -p ExecStart --value "$fd_name" | sed -n 's/.*argv\[\]=\(.*\) ; ignore_errors=.*/\1/p')
-  case $fd_command in *-config-file*) echo "$fd_name reads its settings from a file"; return 1 ;; esac
+  [ -z "$(fd_etcd_unit_flags "$fd_name" | fd_flag config-file)" ] || { echo "$fd_name reads its settings from a file"; return 1; }
   fd_edited=$fd_command
   for fd_each in "$@"; do
     fd_flag=" --?${fd_each%%=*}[= ][^ ]+"

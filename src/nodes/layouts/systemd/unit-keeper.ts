@@ -8,6 +8,8 @@ import type { NodeMachine } from "../../access/node-access.ts";
 import { needsPrograms } from "../../access/node-needs.ts";
 import { queryNode } from "../../access/run-script.ts";
 import type { EtcdKeeper, Keeper } from "../keeper.ts";
+import { needsNoConfigFile } from "../needs-no-config-file.ts";
+import { PRINT_CONFIG_FILE } from "./unit-scripts.ts";
 import { startEditedUnit, startUnit, stopUnit, type Unit } from "./units.ts";
 
 const ASK_MS = 60_000;
@@ -40,6 +42,7 @@ export function etcdUnitKeeper(machine: NodeMachine, unit: string, program: stri
       wait: ["dm_await", "etcd"],
       startWith: ["start_unit_with", unit],
     },
+    startWithNeeds: [needsNoConfigFile(machine, PRINT_CONFIG_FILE, [unit])],
     startWith: (args, _scan, scanner, signal) => startEditedUnit(etcd, args, scanner, signal),
     describeStartWith: (args) =>
       `${keeper.describeStart()} (with ${args.join(" ")} for this start)`,

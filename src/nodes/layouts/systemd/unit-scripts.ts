@@ -3,9 +3,9 @@
 // that booted with its data set aside would start a new cluster.
 
 import { readScript } from "../../../system/read-script.ts";
+import { FLAG_FUNCTIONS } from "../flags.ts";
+import { UNITS } from "../timer-units.ts";
 
-/** The administrator's unit folder; a unit file here takes precedence over a mask in /run. */
-const UNITS = "/etc/systemd/system";
 export const HELD_FILE = "firedrill-held.conf";
 export const EDITED_FILE = "firedrill-edited.conf";
 /** Variables of an edited start; read after the unit's own files, so that they win. */
@@ -31,8 +31,13 @@ export const SERVICE_FUNCTIONS: string = readScript(import.meta.url, "service-fu
  * `start_unit_with UNIT SETTING=VALUE…` is the undo timer's equivalent of edited.ts. etcd refuses a
  * setting that is both flag and variable.
  */
-export const START_UNIT_WITH: string = readScript(import.meta.url, "start-unit-with.sh", {
-  UNITS,
-  EDITED_ENVIRONMENT,
-  EDITED_FILE,
-});
+export const START_UNIT_WITH: string =
+  FLAG_FUNCTIONS +
+  readScript(import.meta.url, "start-unit-with.sh", {
+    UNITS,
+    EDITED_ENVIRONMENT,
+    EDITED_FILE,
+  });
+
+/** Prints the flag `--config-file=PATH` if the etcd of the unit $1 would start with one. */
+export const PRINT_CONFIG_FILE: string = `${FLAG_FUNCTIONS}fd_etcd_unit_flags "$1" | sed -n '/^--config-file=/p'`;

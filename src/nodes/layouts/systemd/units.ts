@@ -8,10 +8,15 @@ import { type Message, say } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
 import { lastLine, queryNode, runReadOnly, runScript } from "../../access/run-script.ts";
-import { FLAG_FUNCTIONS } from "../flags.ts";
 import { type Component, processIdentity, type Scanner, scanProcesses } from "../processes.ts";
 import { editedUnit } from "./edited.ts";
-import { dropInDir, EDITED_ENVIRONMENT, EDITED_FILE, SERVICE_FUNCTIONS } from "./unit-scripts.ts";
+import {
+  dropInDir,
+  EDITED_ENVIRONMENT,
+  EDITED_FILE,
+  PRINT_CONFIG_FILE,
+  SERVICE_FUNCTIONS,
+} from "./unit-scripts.ts";
 
 export interface Unit extends Component {
   readonly role: "kubelet" | "etcd";
@@ -95,7 +100,7 @@ export async function startEditedUnit(
   // `{ path=/usr/bin/etcd ; argv[]=/usr/bin/etcd --name a ; ignore_errors=no ; … }`
   const shown = await runReadOnly(
     machine,
-    `${FLAG_FUNCTIONS}systemctl show -p ExecStart --value "$1"; fd_etcd_unit_flags "$1" | sed -n '/^--config-file=/p'`,
+    `systemctl show -p ExecStart --value "$1"${PRINT_CONFIG_FILE}`,
     [unit],
     ask,
     signal,

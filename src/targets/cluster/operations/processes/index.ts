@@ -184,8 +184,9 @@ function requireOnItsNode<K extends Keeper>(keeper: K): K {
 export function needsStartWith({
   machine,
   whyNoStartWith: found,
+  startWithNeeds = [],
 }: EtcdKeeper): readonly NeedCheck[] {
-  if (found === undefined) return [];
+  if (found === undefined) return startWithNeeds;
   const answer = {
     ok: false,
     found,
