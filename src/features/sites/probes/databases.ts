@@ -25,6 +25,9 @@ const UNARCHIVED = `SELECT last_failed_wal FROM pg_stat_archiver
   WHERE last_failed_time > coalesce(last_archived_time, '-infinity')
     AND ${IS_CNPG}
     AND CASE current_setting('archive_mode') WHEN 'always' THEN true WHEN 'on' THEN NOT pg_is_in_recovery() END`;
+/** Nothing can connect to template0, so it has no tables of the team's. */
+const OTHER_DATABASES = `SELECT datname FROM pg_database
+  WHERE datname NOT IN (current_database(), 'template0') ORDER BY 1`;
 const READ_MS = 10_000;
 
 export interface SiteDatabases extends Omit<PoolContext, "kube"> {
@@ -46,8 +49,6 @@ export function openSitePool(
 }
 
 export interface DatabaseFacts {
-  readonly unlogged?: readonly string[];
-  readonly unloggedSequences?: readonly string[];
   /** The WAL file that CloudNativePG keeps failing to archive. */
   readonly unarchivedWal?: string;
   /** Time since the server started. */
@@ -71,15 +72,10 @@ export async function readDatabase(
   try {
     await using pool = await openSitePool(databases, site, target, limit.signal);
     const [[isReadOnly] = []] = await pool.query(`SELECT ${IS_READ_ONLY}`, limit.signal);
-    const unlogged = await pool.query(UNLOGGED, limit.signal);
-    const listUnlogged = (sequences: boolean): readonly string[] =>
-      unlogged.flatMap(([name, isSequence]) => (isSequence === sequences ? String(name) : []));
     const [[upMs, slot] = []] = await pool.query(SERVER, limit.signal);
     const [[wal] = []] = await pool.query(UNARCHIVED, limit.signal);
     return {
       state: isReadOnly === true ? "readOnly" : "writable",
-      unlogged: listUnlogged(false),
-      unloggedSequences: listUnlogged(true),
       ...(upMs !== undefined && { upMs: Number(upMs) }),
       ...(typeof slot === "string" && { slot }),
       ...(typeof wal === "string" && { unarchivedWal: wal }),
@@ -88,4 +84,41 @@ export async function readDatabase(
     signal.throwIfAborted();
     return { state: "unknown", why: errorText(error) };
   }
+}
+
+export interface Unlogged {
+  /** Outside the probe's database, a name begins with its database: "billing/carts". */
+  readonly relations: readonly { readonly name: string; readonly isSequence: boolean }[];
+  readonly unread: readonly { readonly database: string; readonly why: Text }[];
+}
+
+/** Lists the unlogged tables and sequences in every database of a site's server. */
+export async function readUnlogged(
+  databases: SiteDatabases,
+  site: string,
+  target: Target,
+  signal: AbortSignal,
+): Promise<Unlogged> {
+  const { params } = databases;
+  const relations: Unlogged["relations"][number][] = [];
+  const unread: Unlogged["unread"][number][] = [];
+  const ask = async (database: string, sql: string): ReturnType<Pool["query"]> => {
+    using limit = deadline(site, READ_MS, signal);
+    try {
+      const there = { ...databases, params: { ...params, database } };
+      await using pool = await openSitePool(there, site, target, limit.signal);
+      return await pool.query(sql, limit.signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      unread.push({ database, why: errorText(error) });
+      return [];
+    }
+  };
+  const others = (await ask(params.database, OTHER_DATABASES)).map(([name]) => String(name));
+  for (const database of [params.database, ...others]) {
+    const prefix = database === params.database ? "" : `${database}/`;
+    for (const [name, isSequence] of await ask(database, UNLOGGED))
+      relations.push({ name: prefix + String(name), isSequence: isSequence === true });
+  }
+  return { relations, unread };
 }

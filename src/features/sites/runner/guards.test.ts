@@ -95,6 +95,29 @@ test.each([
   ).toEqual(saying(ruling));
 });
 
+test.each([
+  ["billing", {}, false, "refuses: switching sites empties the unlogged tables billing/carts;"],
+  ["billing", { accept: ["carts"] }, true, "the unlogged tables billing/carts;"],
+  ["billing", { accept: ["billing/carts"] }, false, ALLOWED],
+  ["locked", {}, false, 'the database "locked" can\'t be checked for them: permission denied;'],
+  ["locked", {}, true, ALLOWED],
+])("the other database %s, with %j and allowDataLoss: %s", async (other, ledger, allow, ruling) => {
+  const open = async (_engine: string, { database, host }: Record<string, string>) => {
+    if (database === "locked") throw new Error("permission denied");
+    const query = async (sql: string) => {
+      if (sql.includes(IS_READ_ONLY)) return [[host === "b"]];
+      if (sql.includes("pg_database")) return [[other]];
+      return sql.includes("relpersistence") && database === "billing" ? [["carts", false]] : [];
+    };
+    return { query, [Symbol.asyncDispose]: async () => undefined };
+  };
+  const written = sitesPlaybook(SWITCH, { ...ledger, at: { b: { host: "b" } } });
+  const playbook = { ...written, guards: { ...written.guards, allowDataLoss: allow } };
+  const adapters = { openSitePool: open as unknown as OpenSitePool };
+  const context = { playbook, registry: FULL_REGISTRY, target: twoSites(), adapters };
+  expect(rulings(await checkSwitch(context, signal))).toEqual(saying(ruling));
+});
+
 test("without a ledger, only the order of the steps is judged", async () => {
   expect(await checkWith("", sitesPlaybook(SWITCH, null))).toEqual([]);
   expect(await checkWith("", sitesPlaybook("promote b", null))).toEqual(saying("can still write"));

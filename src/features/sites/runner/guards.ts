@@ -15,7 +15,7 @@ import { type Message, say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { describeFailingArchive, mayDemote } from "./demotion.ts";
 import { findSiteLedgerParams, otherSite, readSiteStep } from "./steps.ts";
-import { readSites, type SiteState } from "./writers.ts";
+import { readSites, type SiteAccess, type SiteState } from "./writers.ts";
 
 /** The kubelet forgets a container's restarts once it has run this long. */
 const BACK_OFF_RESET_MS = 10 * 60_000;
@@ -50,17 +50,14 @@ export async function checkSwitch(
   const { playbook, registry, target, shell } = context;
   if (target.sites === undefined) return [];
   const params = findSiteLedgerParams(playbook);
-  const found = await readSites(
-    {
-      target,
-      params,
-      surroundings: resolveSurroundings(context, "plan").own,
-      env: shell?.env ?? {},
-      adapters: context.adapters,
-    },
-    new Map(),
-    signal,
-  );
+  const access: SiteAccess = {
+    target,
+    params,
+    surroundings: resolveSurroundings(context, "plan").own,
+    env: shell?.env ?? {},
+    adapters: context.adapters,
+  };
+  const found = await readSites(access, new Map(), signal);
   const writers = found.filter(({ state }) => state === "writable").map(({ site }) => site);
   const first = playbook.method
     .map((step) => readSiteStep(step, registry))
@@ -74,7 +71,7 @@ export async function checkSwitch(
     (step) => readSiteStep(step, registry)?.fence !== undefined,
   );
   const problems = [
-    ...(hasFence ? findUnlogged(found, params?.accept ?? []) : []),
+    ...(hasFence ? await findUnlogged(access, writers[0], playbook, signal) : []),
     ...(params === undefined
       ? []
       : silent.map(
@@ -98,16 +95,31 @@ export async function checkSwitch(
   return notes.map((note) => ({ guard: "sites", ok: true, ...recordReason("detail", note) }));
 }
 
-function findUnlogged(
-  found: readonly SiteState[],
-  accepted: readonly string[],
-): readonly Message[] {
-  const list = (key: "unlogged" | "unloggedSequences"): string =>
-    [...new Set(found.flatMap((each) => each[key] ?? []))]
-      .filter((name) => !accepted.includes(name))
+async function findUnlogged(
+  { target, params, env, surroundings, adapters }: SiteAccess,
+  writer: string | undefined,
+  { guards }: Playbook,
+  signal: AbortSignal,
+): Promise<readonly Message[]> {
+  if (params === undefined || writer === undefined) return [];
+  const { readUnlogged } = await import("../probes/databases.ts");
+  const { relations, unread } = await readUnlogged(
+    { params, env, folder: surroundings.folder, open: adapters?.openSitePool },
+    writer,
+    siteTarget(target, writer),
+    signal,
+  );
+  const list = (isSequence: boolean): string =>
+    relations
+      .filter((each) => each.isSequence === isSequence && !params.accept?.includes(each.name))
+      .map(({ name }) => name)
       .join(", ");
-  const [tables, sequences] = [list("unlogged"), list("unloggedSequences")];
+  const [tables, sequences] = [list(false), list(true)];
   return [
+    ...(guards.allowDataLoss ? [] : unread).map(
+      ({ database, why }) =>
+        say`switching sites empties unlogged tables, and the database "${database}" can't be checked for them: ${why}; let the probe's user connect to it, or set spec.guards.allowDataLoss: true`,
+    ),
     ...(tables === ""
       ? []
       : [
