@@ -21,6 +21,7 @@ import { findNetworkPlugin } from "../backups/kit/workload.ts";
 import { KIT_TOKEN, openKit } from "../backups/kit-folder.ts";
 import { nodeAddresses } from "../backups/nodes/layouts/blueprint.ts";
 import { findNodeImage, readFreeMemory, startContainers } from "./new-nodes/containers.ts";
+import { refuseNodeAsHost } from "./new-nodes/host.ts";
 import { type NewNode, type NewNodes, type Spares, writeNote } from "./new-nodes/new-nodes.ts";
 import { resolveMirror, sealNodes } from "./new-nodes/seal.ts";
 import { connectSpares, inspectSpares } from "./new-nodes/spares.ts";
@@ -213,6 +214,7 @@ async function openNodes(
     writeNote(dir, note);
     return nodes;
   }
+  refuseNodeAsHost();
   const memoryBytes = await readFreeMemory(signal);
   requireMemory(memoryBytes, neededBytes);
   if (lowInotifyLimit() !== null)
