@@ -12,7 +12,7 @@ metadata:
 spec:
   requires: { kubernetes: {} }
   parameters:
-    namespace: { type: string, default: shop, description: The namespace that is deleted. }
+    namespace: { type: string, default: NAMESPACE, description: The namespace that is deleted. Required. }
     within: { type: duration, default: 5m, description: Longest wait for Argo CD or Flux. }
     rto: { type: duration, default: 10m, description: Longest time without its workloads. }
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }

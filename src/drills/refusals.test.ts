@@ -160,6 +160,18 @@ const volume = (namespace: string, persistentVolumeReclaimPolicy: string): Scene
 const CLAIM: Scene = {
   objects: [["persistentvolumeclaims", { metadata: { name: "data", namespace: "demo" } }]],
 };
+const inEmptyDir = (image: string): Scene => ({
+  objects: [
+    [
+      "pods",
+      {
+        metadata: { name: "queue", namespace: "demo" },
+        spec: { containers: [{ name: "app", image }], volumes: [{ name: "data", emptyDir: {} }] },
+        status: { phase: "Running" },
+      },
+    ],
+  ],
+});
 const pod = (namespace: string, name: string): Scene => ({
   objects: [
     [
@@ -194,6 +206,15 @@ test.each<Row>([
     "destroy the data in its volume claims",
   ],
   ["gitops-rebuild", { accept, namespaces: "demo", loseVolumes: true }, CLAIM, ALLOWED],
+  ["gitops-rebuild", { accept, namespaces: "NAMESPACE" }, {}, "names no namespace"],
+  ["gitops-rebuild", { accept, namespaces: "demo" }, inEmptyDir("redis:7"), "its stores: queue"],
+  ["gitops-rebuild", { accept, namespaces: "demo" }, inEmptyDir("nginx:1"), ALLOWED],
+  [
+    "gitops-rebuild",
+    { accept, namespaces: "demo", loseVolumes: true },
+    inEmptyDir("redis:7"),
+    ALLOWED,
+  ],
   ["pod-kill", BARE, pod("demo", "bare"), "no controller would recreate"],
   ["pod-kill", { ...BARE, force: true }, pod("demo", "bare"), ALLOWED],
   [

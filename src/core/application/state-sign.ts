@@ -24,7 +24,10 @@ export function mayHoldData({ stateSign }: Pick<WorkloadTraits, "stateSign">): b
   return stateSign === "volume" || stateSign === "store";
 }
 
-export function runsKnownStore({ pods, services }: AppWorkload): boolean {
+export function runsKnownStore({
+  pods,
+  services,
+}: Pick<AppWorkload, "pods" | "services">): boolean {
   const ports = services.flatMap(({ spec }) => spec?.ports ?? []);
   return (
     pods.some(({ spec }) => spec?.containers?.some(runsStore) === true) ||

@@ -19,7 +19,7 @@ import {
   restoredItem,
   summarizeRestore,
 } from "../core/restored.ts";
-import { listAppliedObjects, readKept } from "./kept-objects.ts";
+import { isOwned, listObjects, readKept } from "./kept-objects.ts";
 
 const POLL_EVERY_MS = 1000;
 /** Retry interval. A failed sync may have depended on another one. */
@@ -73,9 +73,13 @@ export async function rebuildFromGit(
   const things: RestoredItem[] = [];
   for (const { namespace, file } of op.kept) {
     const present = new Set(
-      (await listAppliedObjects(namespace, kube, signal)).map(({ what }) => what),
+      (await listObjects(namespace, kube, signal))
+        .filter((each) => !isOwned(each))
+        .map(({ what }) => what),
     );
-    for (const { what } of readKept(file).filter((each) => !waiting.has(each.what))) {
+    for (const { what } of readKept(file).filter(
+      (each) => !isOwned(each) && !waiting.has(each.what),
+    )) {
       if (present.has(what)) things.push(restoredItem(what, "back"));
       else
         things.push(

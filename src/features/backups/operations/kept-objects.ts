@@ -16,6 +16,8 @@ import { poll } from "../../../util/poll.ts";
 
 type Place = { readonly namespace: string; readonly file: string };
 
+type Owners = KubeObject["metadata"]["ownerReferences"];
+
 interface Stored extends KubeObject {
   readonly type?: string;
   readonly spec?: { readonly clusterIP?: string };
@@ -36,8 +38,7 @@ const GENERATED_SECRETS = new Set(["helm.sh/release.v1", "kubernetes.io/service-
 /** Created first, because other objects are rejected without them. */
 const FIRST = /^(Namespace|ServiceAccount|Role) /;
 
-/** Lists the objects that users applied. Owned objects are left to their controllers. */
-export async function listAppliedObjects(
+export async function listObjects(
   namespace: string,
   kube: KubeClient,
   signal: AbortSignal,
@@ -61,11 +62,13 @@ export async function listAppliedObjects(
       );
   }
   return found.filter(
-    ({ what, object }) =>
-      !object.metadata.ownerReferences?.length &&
-      !NOT_KEPT.test(what) &&
-      !GENERATED_SECRETS.has(object.type ?? ""),
+    ({ what, object }) => !NOT_KEPT.test(what) && !GENERATED_SECRETS.has(object.type ?? ""),
   );
+}
+
+/** An owned object is its controller's work, so git isn't expected to have it. */
+export function isOwned({ object }: KeptObject): boolean {
+  return (object.metadata.ownerReferences ?? []).length > 0;
 }
 
 export async function keepObjects(
@@ -73,7 +76,10 @@ export async function keepObjects(
   kube: KubeClient,
   signal: AbortSignal,
 ): Promise<Json> {
-  const objects = await listAppliedObjects(namespace, kube, signal);
+  // A controller may be unable to make its Secret again.
+  const objects = (await listObjects(namespace, kube, signal)).filter(
+    (each) => !isOwned(each) || each.what.startsWith("Secret "),
+  );
   makeFolder(dirname(file), 0o700);
   writeFileAtomic(file, JSON.stringify(objects));
   return { objects: objects.length };
@@ -92,17 +98,30 @@ export async function bringObjectsBack(
   const isSettled = async (): Promise<true | undefined> =>
     !isBeingDeleted((await kube.get("namespaces", namespace, {}, signal)) ?? {}) || undefined;
   await poll(isSettled, { everyMs: 500, signal });
-  const present = new Set(
-    (await listAppliedObjects(namespace, kube, signal)).map(({ what }) => what),
-  );
+  const present = new Set((await listObjects(namespace, kube, signal)).map(({ what }) => what));
   const missing = readKept(file).filter(({ what }) => !present.has(what));
   const refused: string[] = [];
-  for (const { what, path, object } of missing.toSorted(
-    (a, b) => Number(FIRST.test(b.what)) - Number(FIRST.test(a.what)),
-  )) {
-    const { status, body } = await kube.raw(path, { post: toCreatable(what, object) }, signal);
+  const create = async ({ what, path, object }: KeptObject, owners?: Owners): Promise<void> => {
+    const post = toCreatable(what, object, owners);
+    const { status, body } = await kube.raw(path, { post }, signal);
     if (status >= 300 && status !== 409)
       refused.push(`${what}: ${responseMessage(parseJson(body), status)}`);
+  };
+  for (const each of missing
+    .filter((one) => !isOwned(one))
+    .toSorted((a, b) => Number(FIRST.test(b.what)) - Number(FIRST.test(a.what))))
+    await create(each);
+  const owned = missing.filter(isOwned);
+  const now = owned.length === 0 ? [] : await listObjects(namespace, kube, signal);
+  for (const each of owned) {
+    // With its owner's old uid it would be collected as garbage, and without an owner never updated.
+    const owners = each.object.metadata.ownerReferences?.flatMap((owner) => {
+      const { uid } =
+        now.find(({ what }) => what === `${owner.kind} ${namespace}/${owner.name}`)?.object
+          .metadata ?? {};
+      return uid === undefined ? [] : { ...owner, uid };
+    });
+    await create(each, owners);
   }
   if (refused.length > 0)
     throw createError(
@@ -118,6 +137,7 @@ export async function bringObjectsBack(
 function toCreatable(
   what: string,
   { metadata: { name, namespace, labels, annotations = {} }, spec, ...rest }: Stored,
+  ownerReferences: Owners,
 ): object {
   const own = Object.entries(annotations).filter(
     ([key]) => !/^(pv|volume)\.(beta\.)?kubernetes\.io\//.test(key),
@@ -133,7 +153,7 @@ function toCreatable(
   return {
     ...rest,
     status: undefined,
-    metadata: { name, namespace, labels, annotations: Object.fromEntries(own) },
+    metadata: { name, namespace, labels, ownerReferences, annotations: Object.fromEntries(own) },
     spec: spec && { ...spec, ...dropped },
   };
 }

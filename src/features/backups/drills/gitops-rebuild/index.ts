@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { runsKnownStore } from "../../../../core/application/state-sign.ts";
 import {
   type Applier,
   appliedName,
@@ -7,7 +8,10 @@ import {
 } from "../../../../core/backup/gitops.ts";
 import { defineDrill, type ReadContext } from "../../../../core/drill.ts";
 import { createError } from "../../../../core/errors.ts";
+import type { Pod, Service } from "../../../../core/kube/objects.ts";
 import type { Permission } from "../../../../core/kube/permission.ts";
+import { isLive } from "../../../../core/kube/pod-status.ts";
+import { selects } from "../../../../core/kube/service-selector.ts";
 import { type Op, opPermissions } from "../../../../core/operations/index.ts";
 import {
   acceptField,
@@ -24,6 +28,8 @@ import { refuseClosedWindows } from "./sync-windows.ts";
 
 /** Allows for a namespace's pods to terminate gracefully. */
 const DELETION_MS = 300_000;
+/** A parameter needs a default, and no namespace can have this name. */
+const UNNAMED = "NAMESPACE";
 
 export const gitopsRebuild = defineDrill({
   id: "gitops-rebuild",
@@ -38,14 +44,16 @@ export const gitopsRebuild = defineDrill({
   params: z.strictObject({
     namespaces: z
       .string()
-      .regex(/^[a-z0-9][a-z0-9, -]*$/, { error: "write names of namespaces, separated by commas" })
+      .regex(new RegExp(`^(?:[a-z0-9][a-z0-9, -]*|${UNNAMED})$`), {
+        error: "write names of namespaces, separated by commas",
+      })
       .meta({ examples: ["shop"] })
       .describe("The namespaces to delete, separated by commas."),
     loseVolumes: z
       .boolean()
       .default(false)
       .describe(
-        "Delete the namespaces even if they have volumes. The volumes' data is not restored.",
+        "Delete the namespaces even if they have volumes or stores. Their data is not restored.",
       ),
     accept: acceptField,
     ignore: ignoreField,
@@ -67,12 +75,14 @@ export const gitopsRebuild = defineDrill({
     ...opPermissions({ op: "kube.rebuildFromGit" }),
     ...opPermissions({ op: "kube.bringObjectsBack" }),
     ...splitNameList(namespaces).flatMap((namespace): readonly Permission[] => [
-      {
-        verbs: ["list"],
-        on: "persistentvolumeclaims",
-        namespace,
-        purpose: say`check that deleting the namespace deletes no data`,
-      },
+      ...(["persistentvolumeclaims", "pods", "services"] as const).map(
+        (on): Permission => ({
+          verbs: ["list"],
+          on,
+          namespace,
+          purpose: say`check that deleting the namespace deletes no data`,
+        }),
+      ),
       ...opPermissions({ op: "kube.wipeNamespace", name: namespace }),
     ]),
   ],
@@ -83,10 +93,19 @@ export const gitopsRebuild = defineDrill({
         say`Firedrill doesn't delete namespaces on production`,
         say`use a staging cluster that syncs from the same Git repository`,
       );
+    if (namespaces === UNNAMED)
+      throw createError(
+        "GUARD_REFUSED",
+        say`the playbook names no namespace`,
+        say`name the one to delete, for example with --set namespace=shop`,
+      );
     const places = [];
     for (const namespace of splitNameList(namespaces)) {
       const { uid = "" } = (await findDeletable(context, namespace)).metadata;
-      if (!loseVolumes) await refuseVolumes(context, namespace);
+      if (!loseVolumes) {
+        await refuseVolumes(context, namespace);
+        await refuseStores(context, namespace);
+      }
       const appliers = await requireAppliers(context, namespace);
       refusePendingChanges(appliers, splitNameList(namespaces), accept ?? []);
       await refuseClosedWindows(context, appliers, DELETION_MS + within);
@@ -142,6 +161,26 @@ async function refuseVolumes(context: ReadContext, namespace: string): Promise<v
   throw createError(
     "GUARD_REFUSED",
     say`deleting namespace "${namespace}" would destroy the data in its volume claims: ${claims}`,
+    say`to accept losing the data in the volumes, set "loseVolumes" to true`,
+  );
+}
+
+/** A store without a claim keeps its data in an emptyDir or in its container. */
+async function refuseStores(context: ReadContext, namespace: string): Promise<void> {
+  const kube = requireKube(context);
+  const pods = await kube.list<Pod>("pods", { namespace }, context.signal);
+  const services = await kube.list<Service>("services", { namespace }, context.signal);
+  const stores = pods.items.filter(isLive).filter((pod) =>
+    runsKnownStore({
+      pods: [pod],
+      services: services.items.filter((each) => selects(each, pod)),
+    }),
+  );
+  if (stores.length === 0) return;
+  const names = abbreviateList(stores.map(({ metadata }) => metadata.name));
+  throw createError(
+    "GUARD_REFUSED",
+    say`deleting namespace "${namespace}" would destroy the data in the pods of its stores: ${names}`,
     say`to accept losing the data in the volumes, set "loseVolumes" to true`,
   );
 }
