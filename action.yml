@@ -7,8 +7,8 @@ inputs:
     description: Playbooks, suites or folders, separated by spaces or lines. Shipped ones go by name, such as suites/weekly.
     required: true
   target:
-    description: kind, local, or cluster:NAME.
-    default: kind
+    description: "kind, local, or cluster:NAME. Empty: kind, but a playbook with your own commands must then name kind itself."
+    default: ""
   config:
     description: "For kind: single, ha, ha-upgrade, ci-small, application, or a kind configuration file. Empty: ha, or with deploy the playbook's own."
     default: ""
@@ -110,7 +110,7 @@ runs:
       with:
         path: ${{ runner.temp }}/firedrill/dist
         key: firedrill-dist-${{ steps.keys.outputs.source }}
-    - if: inputs.target == 'kind'
+    - if: (inputs.target || 'kind') == 'kind'
       uses: actions/cache@v6
       with:
         path: ${{ runner.temp }}/firedrill-kind
@@ -140,7 +140,7 @@ runs:
       run: sudo -n sysctl --ignore kernel.apparmor_restrict_unprivileged_userns=0 || true
 
     - name: Install kind and the node image
-      if: inputs.target == 'kind'
+      if: (inputs.target || 'kind') == 'kind'
       shell: bash
       env:
         KIND_VERSION: ${{ inputs.kind-version }}
@@ -165,7 +165,8 @@ runs:
       shell: bash
       env:
         PLAYBOOKS: ${{ inputs.playbooks }}
-        TARGET: ${{ inputs.target }}
+        TARGET: ${{ inputs.target || 'kind' }}
+        FIREDRILL_TARGET_IS_DEFAULT: ${{ !inputs.target }}
         CONFIG: ${{ inputs.config }}
         SET: ${{ inputs.set }}
         DEPLOY: ${{ inputs.deploy }}
@@ -218,7 +219,7 @@ runs:
       if: always() && (steps.drill.outcome == 'cancelled' || steps.drill.outcome == 'failure')
       shell: bash
       env:
-        TARGET: ${{ inputs.target }}
+        TARGET: ${{ inputs.target || 'kind' }}
         FIREDRILL_SIGNING_KEY: ${{ inputs.signing-key }}
       run: |
         options=()
@@ -229,7 +230,7 @@ runs:
         if [ "$code" = 4 ]; then echo "outcome=left-broken" >>"$GITHUB_OUTPUT"; fi
         exit "$code"
 
-    - if: (failure() || cancelled()) && inputs.target == 'kind' && inputs.cluster-logs == 'true'
+    - if: (failure() || cancelled()) && (inputs.target || 'kind') == 'kind' && inputs.cluster-logs == 'true'
       shell: bash
       run: |
         for folder in "$RUNNER_TEMP"/firedrill-home/kind/*/; do
@@ -238,10 +239,10 @@ runs:
         done
     # A runner that outlives its job would keep the cluster.
     - id: down
-      if: always() && inputs.target == 'kind' && steps.drill.outcome != 'skipped'
+      if: always() && (inputs.target || 'kind') == 'kind' && steps.drill.outcome != 'skipped'
       shell: bash
       run: FIREDRILL_HOME=$RUNNER_TEMP/firedrill-home node "$RUNNER_TEMP/firedrill/bin/firedrill.js" down --all --force
-    - if: (failure() || cancelled()) && inputs.target == 'kind' && inputs.cluster-logs == 'true' && inputs.artifact != ''
+    - if: (failure() || cancelled()) && (inputs.target || 'kind') == 'kind' && inputs.cluster-logs == 'true' && inputs.artifact != ''
       uses: actions/upload-artifact@v7
       with:
         name: logs-${{ inputs.artifact }}

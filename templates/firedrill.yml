@@ -16,7 +16,7 @@ spec:
     allow-host: { default: "", description: "Hosts outside the cluster that deployed pods may reach, each as HOST:PORT, separated by spaces." }
     unsealed: { type: boolean, default: false, description: Let deployed pods reach whatever the runner can. }
     cluster-logs: { type: boolean, default: false, description: Keep the cluster's logs after a failure. Secrets in them are not masked. }
-    options: { default: "", description: "More options of firedrill run, such as --namespace shop --repeat 5 --compare main-reports." }
+    options: { default: "", description: "More options of firedrill run, such as --namespace shop --repeat 5 --compare main-reports. A playbook with your own commands needs --target kind here, unless it names kind itself." }
     node-image: { default: "", description: "Empty: the configuration file's own, or else kindest/node:v1.34.0." }
     kind-version: { default: v0.33.0 }
     kubectl-version: { default: v1.34.0 }
@@ -112,9 +112,13 @@ spec:
       for each in $DRILL_FROM_VALUES; do set -- "$@" --from-values "$each"; done
       for each in $DRILL_ALLOW_HOST; do set -- "$@" --allow-host "$each"; done
       if [ "$[[ inputs.unsealed ]]" = true ]; then set -- "$@" --unsealed; fi
+      case " $DRILL_OPTIONS" in
+        *" --target"* | *" -t"*) is_default=false ;;
+        *) is_default=true; set -- "$@" --target kind ;;
+      esac
       set +f
     # The cluster stays for its logs, and goes with the job's docker daemon.
-    - $INSIDE npx --no firedrill run $PLAYBOOKS --retry --target kind --keep --reports "$REPORTS" "$@" $DRILL_OPTIONS
+    - $INSIDE env FIREDRILL_TARGET_IS_DEFAULT=$is_default npx --no firedrill run $PLAYBOOKS --retry --keep --reports "$REPORTS" "$@" $DRILL_OPTIONS
   after_script:
     # A cancelled job's drill goes on in the docker daemon, or was killed. From GitLab 17 on, this runs then too, for up to 5 minutes.
     - |

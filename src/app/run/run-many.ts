@@ -26,7 +26,7 @@ import type { SavedPlan } from "../plan/plan-file.ts";
 import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
 import { hasRunbook, requireBlindable } from "../playbooks/people.ts";
 import { makesChange, refuseRepeatedChange } from "../playbooks/runs-once.ts";
-import { specFor } from "../target/target-spec.ts";
+import { checkDefaultTarget, specFor } from "../target/target-spec.ts";
 import {
   namedTarget,
   type TargetRequest,
@@ -119,6 +119,9 @@ export async function runMany(io: Io, options: RunManyOptions): Promise<readonly
   if (options.blind === true) requireBlindable(options.playbooks);
   if ((options.repeat ?? 1) > 1)
     refuseRepeatedChange(options.playbooks, options.registry, "--repeat");
+  // The Action and the GitLab template set this if their user named no target.
+  if (io.env["FIREDRILL_TARGET_IS_DEFAULT"] === "true")
+    for (const playbook of options.playbooks) checkDefaultTarget(playbook, options.registry);
   requireReportsFolder(options.reportsDir);
   using suite = openSuite(io.home);
   const onNamed = (target: TargetName): void => suite.noteTarget(targetText(target));

@@ -13,6 +13,7 @@ import type { Capability } from "../../core/target/target.ts";
 import type { TargetMaker, TargetOverrides } from "../../core/target/target-type.ts";
 import { requireType, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
+import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 
 /**
  * Spec of the target to create when none is named; null if the type can't create one. `type` comes
@@ -48,6 +49,26 @@ function chooseType(playbook: Playbook, registry: Registry, overrides: TargetOve
     say`"${playbook.file}" runs your own commands, so it needs a target`,
     say`name the system that the commands reach: --target cluster:NAME or --target standalone:NAME (see: firedrill target list); if they reach nothing that matters, use --target ${type}`,
   );
+}
+
+/**
+ * Throws USAGE if a playbook may not run on the kind cluster that a CI job supplies by default. That
+ * default neither names a target for the team's commands, nor replaces the one that they wrote.
+ */
+export function checkDefaultTarget(playbook: Playbook, registry: Registry): void {
+  const { file, target } = playbook;
+  const type = target?.type;
+  if (type === "kind") return;
+  const advice = say`name the job's target: set the Action's input "target", or add --target to the GitLab template's input "options"`;
+  const hasCommands = runsTeamCommands(playbook, registry);
+  if (type === undefined && hasCommands)
+    throw createError("USAGE", say`"${file}" runs your own commands, so it needs a target`, advice);
+  if (type !== undefined && (hasCommands || !file.startsWith(SHIPPED_PREFIX)))
+    throw createError(
+      "USAGE",
+      say`"${file}" asks for a ${type} target, but this job uses kind by default`,
+      advice,
+    );
 }
 
 /** Throws USAGE for an override that applies only to another target type. */

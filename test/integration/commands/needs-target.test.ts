@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { loadPlaybooks } from "../../../src/app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../src/app/registry.ts";
-import { groupByTarget } from "../../../src/app/run/run-many.ts";
+import { groupByTarget, runMany } from "../../../src/app/run/run-many.ts";
+import { checkDefaultTarget } from "../../../src/app/target/target-spec.ts";
 import { parseTarget } from "../../../src/app/target/use-target.ts";
 import { captureIo, invokeCli } from "../../support/run-cli.ts";
 
@@ -85,3 +86,27 @@ test("a copy of the shipped command, which the team will edit, needs a target", 
   const [, copy = ""] = /firedrill run (\S+) --target/.exec(out) ?? [];
   await expect(chooseTypes(copy)).rejects.toMatchObject(NEEDS_TARGET);
 });
+
+test.each([
+  [COMMAND, "needs a target"],
+  [{ method: [CRASH], target: { type: "local" } }, "asks for a local target"],
+])("a CI job's default target is refused for %j", async (spec, message) => {
+  const registry = await loadRegistry();
+  const { io } = captureIo(cwd);
+  const playbooks = await loadPlaybooks(io, [write("Playbook", spec)], registry, {}, false);
+  const job = { ...io, env: { FIREDRILL_TARGET_IS_DEFAULT: "true" } };
+  const options = { playbooks, registry } as Parameters<typeof runMany>[1];
+  await expect(runMany(job, options)).rejects.toThrow(message);
+});
+
+test.each(["weekly", "quarterly", "application"])(
+  "suites/%s runs on a CI job's default target",
+  async (name) => {
+    const registry = await loadRegistry();
+    const { io } = captureIo(cwd);
+    const playbooks = await loadPlaybooks(io, [`suites/${name}`], registry, {}, false);
+    expect(playbooks?.length).toBeGreaterThan(0);
+    for (const playbook of playbooks ?? [])
+      expect(() => checkDefaultTarget(playbook, registry)).not.toThrow();
+  },
+);
