@@ -154,7 +154,7 @@ function redactField(value: unknown, path: string, label: string): unknown {
   if (Array.isArray(value))
     return value.map((inner: unknown, index) => {
       const before: unknown = value[index - 1];
-      const isOption = typeof before === "string" && /^--[\w-]+$/.test(before);
+      const isOption = typeof before === "string" && /^(?:--[\w-]+|-[ap])$/.test(before);
       return redactField(inner, path, isOption ? before : "");
     });
   if (typeof value !== "object" || value === null) return value;
@@ -175,6 +175,8 @@ function redactString(text: string, path: string, label: string): string {
   if (isName && OWN_FIELD.test(path)) return text;
   const secret = knownSecrets().find(({ value }) => value === text);
   if (secret !== undefined && (secret.name === label.toUpperCase() || assignsSecret(label, text)))
+    return markerFor(secret);
+  if (secret !== undefined && secret.isAmbient !== true && /^-[ap]$/.test(label))
     return markerFor(secret);
   const isField = label !== "" && path.endsWith(label);
   return mask(text, listSearches(isName && isField ? "assigned" : "words"));

@@ -1,7 +1,7 @@
 // Warns of the places where a runbook's reader may see other steps than Firedrill does.
 
 import { commandBlocks, type Runbook, type RunbookStep } from "../../core/runbook/document.ts";
-import { redactText } from "./content/secrets.ts";
+import { redactOutput } from "../../util/redact.ts";
 import { findTyped } from "./typed.ts";
 
 const ALTERNATIVE =
@@ -19,7 +19,7 @@ export function describeDoubts(runbook: Runbook): readonly string[] {
       ? []
       : [`only people can run ${label} ${[...lines].join(", ")}: ${why}`];
   };
-  const sections = unused.map(({ title, line }) => `"${redactText(title)}" (line ${line})`);
+  const sections = unused.map(({ title, line }) => `"${redactOutput(title)}" (line ${line})`);
   return [
     ...(sections.length === 0
       ? []

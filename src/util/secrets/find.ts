@@ -12,6 +12,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 const WORD = String.raw`(?:"(?<double>[^"]*)"|'(?<single>[^']*)'|(?<bare>[^\s"';&|]+))`;
 const NAME = String.raw`(?<name>[\w.-]{1,99})`;
+/** What may stand between a program's name and one of its options. */
+const OPTIONS = String.raw`(?= )(?:[^\n;|&]|(?<=\\)\n){0,300}?`;
 /** Each finds a value without consuming it, because it may hold the next assignment. */
 const ASSIGNMENTS: readonly RegExp[] = [
   String.raw`(?<![\w.-])${NAME}=(?=${WORD})`,
@@ -19,12 +21,19 @@ const ASSIGNMENTS: readonly RegExp[] = [
   String.raw`"${NAME}" *: *(?="(?<double>[^"]*)")`,
   String.raw`(?:^|["'])${NAME}: +(?=(?:(?:[Bb]earer|[Bb]asic|[Tt]oken) +)?(?<bare>[^\s"']+)(?:["']|$))`,
 ].map((pattern) => new RegExp(pattern, "g"));
-/** Passwords that have no name, as in URLs and the options of curl, etcdctl and mysql. */
+/** Passwords that have no name, as in URLs, SQL and the short options of common programs. */
 const LOGINS: readonly RegExp[] = [
   /:\/\/[^\s/:@]*:(?<bare>[^\s/]+)@/g,
   /\bhttps?:\/\/(?<bare>[^\s/:@]+)@/g,
   /(?:(?<!\S)(?:-u ?|--user[= ])|ETCDCTL_USER=)["']?[a-z][^\s:]*:(?<bare>[^\s"']+)/gi,
   new RegExp(String.raw`\b(?:mysql|mariadb)[^\n;|&]{0,300}? ["']?-p${WORD}`, "g"),
+  ...[
+    String.raw`(?:redis|valkey)-cli${OPTIONS} -a +`,
+    "sshpass(?: +-v)* +-p *",
+    `(?:mongo(?:sh|dump|restore|export|import)|(?:docker|podman|nerdctl|registry) +login)${OPTIONS} -p[ =]*`,
+  ].map((option) => new RegExp(String.raw`\b${option}(?![-\s])${WORD}`, "g")),
+  /\b(?:password|identified(?: +with +\w+)? +by) +'(?<single>[^'\n]+)'/gi,
+  /\bhooks\.(?<name>slack)\.com\/(?:services|workflows|triggers)\/(?<bare>[^\s&#"']+)/gi,
 ];
 const QUERY = /[?&#](?<name>[\w.-]+)=(?<bare>[^\s&#"']+)/g;
 const QUERY_NAME = /^(?:auth|code)$/i;
@@ -98,6 +107,10 @@ function findInArguments(argv: readonly string[]): readonly Secret[] {
       ? findInSetting(name, value)
       : findInText(word);
   });
-  const logins = listMatches(argv.join(" "), LOGINS);
+  const quoted = argv.map((word, index) => {
+    if (!/^-[ap]$/.test(argv[index - 1] ?? "")) return word;
+    return word.includes('"') ? `'${word}'` : `"${word}"`;
+  });
+  const logins = listMatches(quoted.join(" "), LOGINS);
   return [...inWords, ...logins.filter(({ value }) => isLiteralSecret(value))];
 }

@@ -19,7 +19,7 @@ const PLAIN_WORD = /^[a-z][a-z.-]{0,15}$/;
 const MARKER = String.raw`\[redacted[^\]]{0,99}\]`;
 /** What comes right before an assigned value. */
 const ASSIGNING =
-  /(?:(?:pass|pwd|_pw|secret|token|\w.?key|[?&]key|credential|sig|auth)\w*[\\"']* ?[=:] ?|--[\w-]*(?:pass|token|key)\w* |(?:^|[\s"'])-p|(?:bearer|basic) |(?::\/\/|-u ?|user[= ])[^\s:/]*:)[\\"']*$/i;
+  /(?:(?:pass|pwd|_pw|secret|token|\w.?key|[?&]key|credential|sig|auth)\w*[\\"']* ?[=:] ?|--[\w-]*(?:pass|token|key)\w* |(?:^|[\s"'])-p|(?:-cli|sshpass|mongo|login)[^;|&]* -[ap][ =]+|(?:password|identified(?: with \w+)? by) +(?=\\?')|slack\.com\/\w+\/|(?:bearer|basic) |(?::\/\/|-u ?|user[= ])[^\s:/]*:)[\\"']*$/i;
 
 export function markerFor({ name }: Secret): string {
   return name === "" ? "[redacted]" : `[redacted:${name}]`;

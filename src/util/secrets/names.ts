@@ -4,7 +4,7 @@ const SECRET_NAME =
   /passw|passphrase|secret|token|credential|(?:dsn|key|pass|pwd|[-_]pw|[-_]auth|authorization|^sig|signature|webhook.?url)$|(?:api|access|private).?key/i;
 /** Such a setting only names a secret, or only looks like one. */
 const REFERENCE_NAME =
-  /^existing|^(?:old)?pwd$|(?:name|namespace|ref|file|path|dir|variable|(?<!webhook.?)url|(?:ask|by)pass|initial.?cluster.?token|(?:password|user|topology|label|public).?key)$/i;
+  /^existing|^(?:old)?pwd$|(?:name|namespace|ref|file|path|dir|stdin|variable|(?<!webhook.?)url|(?:ask|by)pass|initial.?cluster.?token|(?:password|user|topology|label|public).?key)$/i;
 /** These settings have a "key" that only names a label or an entry. */
 export const SELECTOR_NAME = /^(?:tolerations|affinity|topology\w+)$|ref$/i;
 

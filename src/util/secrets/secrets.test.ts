@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { redact, redactDeep, redactOutput, redactValues } from "../redact.ts";
 import { findInSetting, findSecrets } from "./find.ts";
-import { addSecrets, resolveSecrets, withSecrets } from "./known.ts";
+import { addSecrets, knownSecrets, resolveSecrets, withSecrets } from "./known.ts";
 
 const VALUE = "Invented7Horse";
 
@@ -28,6 +28,7 @@ test.each([
   [["env", `MYSQL_PWD=${VALUE}`, "mysql"]],
   [["sh", "-c", `MYSQL_PWD=${VALUE} mysql`]],
   [["mysql", `-p${VALUE}`]],
+  [`curl -d @message.json https://hooks.slack.com/services/${VALUE}`],
   [["login", "--password", VALUE]],
   [{ headers: { Authorization: `Bearer ${VALUE}` } }],
 ])("finds the secret in %j", (data) => {
@@ -41,6 +42,9 @@ test.each([
   ["helm upgrade --set existingSecret=shop-login --set imagePullSecret=registry-login"],
   ["docker run -u 1000:1000 -p 8080:80 shop"],
   ["http://shop/cart?page=12345678"],
+  ['redis-cli -p 6379 -a "$REDIS_PASSWORD" ping; ls -a folder'],
+  ["sshpass -e ssh -p 2222 node"],
+  ["docker login --password-stdin registry && mkdir -p folder"],
   [{ secret: "shop/db-login", passwordKey: "password", key: "node-role" }],
 ])("finds no secret in %j", (data) => {
   expect(findSecrets(data)).toEqual([]);
@@ -116,4 +120,25 @@ test("masked data is stable, and resolves to the original", () => {
   };
   expect(withSecrets(given, () => resolveSecrets(masked))).toEqual(argv);
   expect(withSecrets({ PASSWORD: "another" }, () => resolveSecrets(masked))).toEqual(masked);
+});
+
+test.each([VALUE, "abc", "hunter"])("the password %s is masked in common commands", (value) => {
+  const commands = [
+    `redis-cli -h cache -a ${value} ping`,
+    `sshpass -p '${value}' ssh -p 22 node`,
+    `mongosh -u root -p ${value}`,
+    `docker login -u ci -p ${value} registry`,
+    `psql -c "ALTER ROLE app PASSWORD '${value}'"`,
+    `CREATE USER app IDENTIFIED BY '${value}'`,
+    ["redis-cli", "-a", value],
+    ["sshpass", "-p", `${value}; ${value}`, "ssh"],
+  ];
+  for (const command of commands)
+    withSecrets({}, () => {
+      const found = findSecrets(command);
+      addSecrets(found);
+      const masked = redactDeep(command);
+      expect(JSON.stringify(masked)).not.toContain(value);
+      expect(resolveSecrets(masked, knownSecrets())).toEqual(command);
+    });
 });

@@ -8,9 +8,10 @@ import {
   type Piece,
   type Span,
 } from "../../../core/runbook/content.ts";
+import { redactOutput } from "../../../util/redact.ts";
 import { readFence } from "../fence.ts";
 import { BURIED_FENCE, normalize } from "../outline.ts";
-import { redactCell, redactText } from "./secrets.ts";
+import { redactCell } from "./secrets.ts";
 import { isStruck, readHtml, readInline, type TagState } from "./spans.ts";
 
 const STRUCK_CODE = /^(?:~~[^~](?:(?!~~).)*~~|<(del|s)>(?:(?!<\/).)*<\/\1>)$/s;
@@ -138,7 +139,7 @@ function readListing({ type, info, content }: Token, line: number, state: TagSta
   return {
     kind: "listing",
     line: type === "fence" ? line + 1 : line,
-    text: redactText(text),
+    text: redactOutput(text),
     language: /[\w-]+/.exec(info)?.[0].toLowerCase() ?? "",
     ...((isStruck(state) || STRUCK_CODE.test(text)) && { struck: true }),
     ...(code !== text && code !== text.replace(/^ *[$>] +/gm, "") && { isTranscript: true }),

@@ -4,22 +4,16 @@
 import { joinSpans, type Row, type Span } from "../../../core/runbook/content.ts";
 import { redactOutput } from "../../../util/redact.ts";
 
-const SLACK_HOOK = /(hooks\.slack\.com\/services\/)[^\s&#"']+/gi;
-
-export function redactText(text: string): string {
-  return redactOutput(text).replace(SLACK_HOOK, "$1[redacted]");
-}
-
 /** Masks secrets, also one whose name is in another span, as in "**Password:** `x`". */
 export function redactSpans(spans: readonly Span[]): readonly Span[] {
   const whole = spans.map(({ text, address }) => (address ? "" : text)).join("");
-  const clean = redactText(whole);
+  const clean = redactOutput(whole);
   let [read, written] = [0, 0];
   return spans.map((span) => {
-    if (span.address) return { ...span, text: redactText(span.text) };
+    if (span.address) return { ...span, text: redactOutput(span.text) };
     if (clean === whole) return span;
     read += span.text.length;
-    const [from, soFar] = [written, redactText(whole.slice(0, read))];
+    const [from, soFar] = [written, redactOutput(whole.slice(0, read))];
     while (written < soFar.length && soFar[written] === clean[written]) written += 1;
     return { ...span, text: clean.slice(from, written) };
   });

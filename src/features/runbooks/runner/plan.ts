@@ -17,9 +17,8 @@ import type { ClusterView } from "../../../core/target/view.ts";
 import type { RunbookPlan, RunbookSites } from "../../../runner/steps/runbook-runner.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { isLocalHost, urlHost } from "../../../util/net/address.ts";
-import { redact } from "../../../util/redact.ts";
+import { redact, redactOutput } from "../../../util/redact.ts";
 import { NODE_VARIABLES } from "../../backups/core/rebuild.ts";
-import { redactText } from "../content/secrets.ts";
 import type { ShownStep } from "../core/records/runbook.ts";
 import { stepSettings } from "../core/steps.ts";
 import { describeDoubts } from "../doubts.ts";
@@ -181,7 +180,7 @@ function planListing(
     under: step ?? heading,
     after: blocks.filter((block) => block.runs && block.line <= line).length,
     line,
-    code: redactText(filled?.code ?? code),
+    code: redactOutput(filled?.code ?? code),
     isInline: form === "inline",
   };
 }
