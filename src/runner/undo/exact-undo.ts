@@ -3,11 +3,12 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import type { StepIntent } from "../../core/records/event.ts";
+import type { UndoTimerState } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { redactDeep, wasRedacted } from "../../util/redact.ts";
-import type { Secret } from "../../util/secrets/find.ts";
+import { findSecrets, type Secret } from "../../util/secrets/find.ts";
 import {
   addSecrets,
   knownSecrets,
@@ -47,6 +48,15 @@ export function keepExactUndo(home: string, run: string, intent: StepIntent): vo
 export function maskKeptSecrets(home: string): void {
   for (const { run } of listActive(home))
     addSecrets(readKept(exactUndoFile(home, run)).secrets ?? []);
+}
+
+/**
+ * Masks the secrets in timers, which hold real operations. They get names of their own, because a
+ * journal from another machine may use the plain name for another value.
+ */
+export function maskTimerSecrets(timers: readonly Pick<UndoTimerState, "ops">[]): void {
+  const found = findSecrets(timers.map(({ ops }) => ops));
+  addSecrets(found.map(({ name, value }) => ({ name: `timer_${name}`, value })));
 }
 
 /** Resolves all that can be. Those values are masked from then on, as they were in the run. */

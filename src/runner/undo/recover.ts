@@ -124,7 +124,7 @@ export async function recoverRun(
   });
   const events = read.isConfirmed
     ? read.events
-    : await reconcileWithTimers({ journal, target }, run.run, read.events);
+    : await reconcileWithTimers({ journal, target }, options.home, run.run, read.events);
   const restored: Text[] = [];
   const left: Text[] = [];
   const recovery = { run, target, journal, events, options, restored, left };

@@ -18,14 +18,13 @@ import { type Message, say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
-import { findSecrets } from "../../util/secrets/find.ts";
-import { addSecrets } from "../../util/secrets/known.ts";
 import type { Adapters } from "../adapters.ts";
 import { announceWait, withWaitLimit } from "../announce-wait.ts";
 import { takeOver } from "../claim.ts";
 import { silentApiServers, waitForApiReady } from "../measuring/api-servers.ts";
 import { findResidue } from "../recheck.ts";
 import { type Lock, listActive, lockCluster, thisProcess } from "../state.ts";
+import { maskTimerSecrets } from "./exact-undo.ts";
 import { dropStopsFromTimer } from "./restarts.ts";
 
 const SCAN_BUDGET_MS = 60_000;
@@ -87,8 +86,9 @@ export async function sweepTarget(
   // First, because undos that go through the API would fail without them.
   await repairs.apiServers();
   const traces: UndoTimerState[] = [];
-  for (const undoTimer of (await target.undoTimers(budget.signal)).toReversed()) {
-    addSecrets(undoTimer.ops.flatMap((op) => ("argv" in op ? findSecrets(op.argv) : [])));
+  const timers = await target.undoTimers(budget.signal);
+  maskTimerSecrets(timers);
+  for (const undoTimer of timers.toReversed()) {
     if (undoTimer.state === "armed" || undoTimer.state === "failed") {
       const isDone = await takeOverTimer(undoTimer, target, repairs, budget.signal);
       if (!isDone && (await isStillTrace(undoTimer, target, budget.signal))) {

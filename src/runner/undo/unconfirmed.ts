@@ -11,6 +11,7 @@ import { orUnknown } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
 import type { ActContext } from "../acts.ts";
 import { stepIds } from "../plan/step-ids.ts";
+import { keepExactUndo, maskTimerSecrets } from "./exact-undo.ts";
 import { ARM_MS, undoTimerId } from "./timer.ts";
 
 /**
@@ -20,6 +21,7 @@ import { ARM_MS, undoTimerId } from "./timer.ts";
  */
 export async function reconcileWithTimers(
   { journal, target }: ActContext,
+  home: string,
   run: string,
   events: readonly RunEvent[],
 ): Promise<readonly RunEvent[]> {
@@ -30,6 +32,7 @@ export async function reconcileWithTimers(
       .filter(({ id }) => id.startsWith(prefix))
       .map((timer) => [timer.id.slice(prefix.length), timer]),
   );
+  maskTimerSecrets([...timers.values()]);
   const open = new Set(openIntents(events).map(({ step }) => step));
   const held = new Set(
     listUnknownSteps(events)
@@ -49,9 +52,11 @@ export async function reconcileWithTimers(
       ({ type, data }) =>
         type !== "step.intent" || data.recovers.length === 0 || !held.has(data.step),
     ),
-    ...lost.map(([step, timer]) =>
-      journal.append({ type: "step.intent", data: intentFromTimer(run, step, timer, events) }),
-    ),
+    ...lost.map(([step, timer]) => {
+      const intent = intentFromTimer(run, step, timer, events);
+      keepExactUndo(home, run, intent);
+      return journal.append({ type: "step.intent", data: intent });
+    }),
   ];
 }
 
