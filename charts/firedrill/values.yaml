@@ -51,6 +51,7 @@ playbooks:
   # Playbooks and suites: shipped ones by name, or files of one of the sources below.
   run: []
   # { hold: 20s } for each playbook with that parameter; { workloads/pod-loss: { namespace: shop } } for one.
+  # Secrets are refused here and in the clusters' set: give them in env, with valueFrom.secretKeyRef.
   set: {}
   # configMap: drills
   # git: { url: "https://HOST/OWNER/drills.git", ref: main, path: weekly, secret: git-login }

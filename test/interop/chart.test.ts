@@ -8,6 +8,7 @@ import { getObjects } from "../../src/core/kube/api-signs.ts";
 import { fleetMetrics } from "../../src/features/offsite/report/fleet/metrics.ts";
 import { clusterStatus } from "../../src/features/offsite/report/fleet/status.ts";
 import { isObject } from "../../src/util/json.ts";
+import { assignsSecret } from "../../src/util/secrets/names.ts";
 import { version } from "../../src/util/version.ts";
 import { attempt } from "../support/attempts.ts";
 import { needsPrograms } from "../support/needs.ts";
@@ -195,6 +196,25 @@ describe("the report server", needsPrograms("helm"), () => {
         automountServiceAccountToken: false,
         volumes: [{ name: "tmp" }],
       },
+    ]);
+  });
+});
+
+describe("secrets in set", needsPrograms("helm"), () => {
+  test.each([
+    ["playbooks.set", "password", "invented"],
+    ["playbooks.set.own", "apiKey", "invented"],
+    ["clusters.defaults.set", "webhookUrl", "invented"],
+    ["clusters.settings.shop.set.own", "token", "invented"],
+    ["playbooks.set", "secret", "shop/db-login"],
+    ["playbooks.set", "passwordKey", "password"],
+    ["playbooks.set", "hold", "20s"],
+  ])("the chart judges %s.%s as masking does", (path, name, value) => {
+    const { stdout, stderr } = render(...REQUIRED, `${path}.${name}=${value}`);
+    const isSecret = assignsSecret(name, value);
+    expect([stdout === "", stderr.includes(`remove "${name}"`)], stderr).toEqual([
+      isSecret,
+      isSecret,
     ]);
   });
 });

@@ -149,3 +149,14 @@ operator: { secret: { secretName: {{ quote . }} } }
 {{- $wish := toString .Values.alarms.operator -}}
 {{- if or (eq $wish "true") (and (eq $wish "auto") (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1")) }}true{{ end -}}
 {{- end }}
+
+{{/* Not empty if a parameter's name and value make a secret, by the rule in src/util/secrets/names.ts. */}}
+{{- define "firedrill.isSecret" -}}
+{{- $name := first . }}
+{{- $value := last . }}
+{{- $isNamed := regexMatch `(?i)passw|passphrase|secret|token|credential|(.key|pass|pwd|[-_]pw|[-_]auth|authorization|^sig|signature|webhook.?url)$|(api|access|private).?key` $name }}
+{{- $isReference := and (regexMatch `(?i)^existing|(name|namespace|ref|file|path|dir|stdin|variable|url|(ask|by)pass|(password|user|topology|label|public).?key)$` $name) (not (regexMatch `(?i)webhook.?url$` $name)) }}
+{{- $isObject := and (regexMatch `(?i)^secrets?$|(pull|ssh|tls|key).?secrets?$` $name) (regexMatch `^[a-z\d.-]+(/[\w.-]+)*$` $value) }}
+{{- $isHarmless := regexMatch `^((?i:true|false|yes|no|on|off|none|null)|[01]|\$[A-Z_][A-Z\d_]*|\$\{\w+\})?$` $value }}
+{{- if and $isNamed (not (or $isReference $isObject $isHarmless)) }}true{{ end }}
+{{- end }}

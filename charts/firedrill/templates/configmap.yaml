@@ -38,6 +38,19 @@
 {{- if and $values.networkPolicy.enabled (not $values.networkPolicy.egress) }}
 {{- $problems = append $problems "networkPolicy.egress: list the management API, the clusters and the bucket" }}
 {{- end }}
+{{- $sets := dict "playbooks.set" $values.playbooks.set "clusters.defaults.set" ($values.clusters.defaults | default dict).set }}
+{{- range $cluster, $settings := $values.clusters.settings }}
+{{- $_ := set $sets (printf "clusters.settings.%s.set" $cluster) ($settings | default dict).set }}
+{{- end }}
+{{- range $path, $set := $sets }}
+{{- range $key, $each := $set }}
+{{- range $name, $value := ternary $each (dict $key $each) (kindIs "map" $each) }}
+{{- if include "firedrill.isSecret" (list (splitList "." $name | last) (toString $value)) }}
+{{- $problems = append $problems (printf "%s: remove %q, because a ConfigMap would hold it in clear text. Add it to env with valueFrom.secretKeyRef, and read that variable in your playbook's command" $path $name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- if $problems }}
 {{- fail (printf "correct these values:\n- %s" (join "\n- " $problems)) }}
 {{- end }}
