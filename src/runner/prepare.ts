@@ -47,6 +47,7 @@ import { checkNamespaces } from "./guards/namespace-guards.ts";
 import { checkSpared } from "./guards/spared-guard.ts";
 import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
 import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
+import { requireTargetContext } from "./inherited-kubeconfig.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
 import { requireDrill } from "./plan/bind-step.ts";
 import { planDigest } from "./plan/digest.ts";
@@ -146,6 +147,7 @@ export async function prepareRun(
   // After the residue scan, which reports an API server that an earlier drill left down and that
   // couldn't list nodes.
   guard(await checkEachRequires(options, view, facts, signal));
+  await requireTargetContext(options);
   const plan = withCommands(await makeRunPlan(options, target, signal), options);
   const digest = planDigest(plan);
   const { longestMs = playbook.guards.maxDurationMs } = plan;

@@ -9,6 +9,7 @@ import type { Playbook, Registry } from "../core/playbook.ts";
 import { drills } from "../drills/index.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { checkExpectation } from "./check.ts";
+import { requireTargetContext } from "./inherited-kubeconfig.ts";
 import { bindStep } from "./plan/bind-step.ts";
 import { planDigest } from "./plan/digest.ts";
 import { makePlan } from "./plan/plan.ts";
@@ -144,4 +145,33 @@ test("a plan shows a command probe's program without changing its digest", async
     { load: ["k6", "run"] },
     planDigest(plan),
   ]);
+});
+
+test("an inherited kubeconfig must reach the target, unless the command names its cluster", async () => {
+  for (const [name, port] of Object.entries({ target: 1, staging: 1, production: 2 })) {
+    const config = {
+      "current-context": name,
+      contexts: [{ name, context: { cluster: name, user: name } }],
+      clusters: [{ name, cluster: { server: `https://127.0.0.1:${port}` } }],
+      users: [{ name, user: { token: "invented" } }],
+    };
+    writeFileSync(join(cwd, name), JSON.stringify(config));
+  }
+  const check = (file: string, argv = "deploy"): Promise<void> => {
+    const drilled = playbookContext(`argv: [${argv}], inheritKubeconfig: true`, {
+      KUBECONFIG: file,
+    });
+    const kube = {
+      kubeconfig: join(cwd, "target"),
+      context: null,
+      front: "https://127.0.0.1:3",
+      servers: [],
+    };
+    const target = { ...drilled.target, connection: () => ({ kube }) };
+    return requireTargetContext({ ...drilled, target } as unknown as PlaybookContext);
+  };
+  await expect(check("staging")).resolves.toBeUndefined();
+  await expect(check("production", "kubectl, --context=hub")).resolves.toBeUndefined();
+  for (const file of ["production", "missing"])
+    await expect(check(file)).rejects.toMatchObject({ code: "GUARD_REFUSED" });
 });

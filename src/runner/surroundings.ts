@@ -107,6 +107,18 @@ export function connectionVariables(target: Target): Readonly<Record<string, str
   };
 }
 
+function listChecks({ steadyState, after, method }: Playbook): Playbook["steadyState"] {
+  return [steadyState, after.expect, ...method.map(stepExpectations)].flat();
+}
+
+/** The parameters of each step and check that uses the shell's kubeconfig. */
+export function listInheriting(playbook: Playbook): readonly object[] {
+  return [
+    ...listChecks(playbook).map(({ params }) => params),
+    ...playbook.method.flatMap((step) => (step.kind === "drill" ? [step.with] : [])),
+  ].filter((each) => each["inheritKubeconfig"] === true);
+}
+
 /** Adds the command environment to a plan, if the playbook runs any command. */
 export function withCommands(plan: Plan, drilled: PlaybookContext): Plan {
   const { playbook, registry, target } = drilled;
@@ -114,11 +126,7 @@ export function withCommands(plan: Plan, drilled: PlaybookContext): Plan {
     all: readonly { readonly id: string; readonly needs: readonly string[] }[],
     id: string,
   ): boolean => all.find((each) => each.id === id)?.needs.includes("command") === true;
-  const checks = [
-    playbook.steadyState,
-    playbook.after.expect,
-    ...playbook.method.map(stepExpectations),
-  ].flat();
+  const checks = listChecks(playbook);
   const steps = playbook.method.filter((step) => step.kind === "drill");
   const runsAny =
     playbook.method.some((step) => step.kind === "runbook" && step.by === "firedrill") ||
@@ -135,9 +143,7 @@ export function withCommands(plan: Plan, drilled: PlaybookContext): Plan {
     );
   if (!runsAny) return plan;
   const { own, shellKubeconfig } = resolveSurroundings(drilled, "(id of the run)");
-  const inherits = [...checks.map(({ params }) => params), ...steps.map((step) => step.with)].some(
-    (each) => each["inheritKubeconfig"] === true,
-  );
+  const inherits = listInheriting(playbook).length > 0;
   const programs = playbook.probes.filter(({ type }) => type === "command");
   const commands: Plan["commands"] = {
     folder: own.folder,

@@ -27,6 +27,7 @@ import { checkMeasurable } from "../guards/measurable.ts";
 import { checkNamespaces } from "../guards/namespace-guards.ts";
 import { checkSpared } from "../guards/spared-guard.ts";
 import { checkTarget } from "../guards/target-guards.ts";
+import { requireTargetContext } from "../inherited-kubeconfig.ts";
 import { planProgramPods } from "../measuring/program-pods.ts";
 import { previewServiceProbes } from "../measuring/service-probes.ts";
 import { withCanaries } from "../measuring/with-canaries.ts";
@@ -69,6 +70,7 @@ export async function previewRun(
   ];
   const first = [...access, ...checkTarget(playbook, target)];
   if (access.some(({ ok }) => !ok)) return { plan: null, findings: first, view };
+  await requireTargetContext(request);
   const surrounded = surroundCommands(request, resolveSurroundings(request, "plan"));
   const paced = gentlePace(playbook, registry, target).playbook;
   const plan = withCommands(
