@@ -28,6 +28,7 @@ import { checkExpectation, checkTimeMs } from "./check.ts";
 import { countNewStops } from "./guards/clean-target.ts";
 import type { Measuring } from "./measuring/measuring.ts";
 import { runsRealPods } from "./measuring/service-probes.ts";
+import { stepIds } from "./plan/step-ids.ts";
 import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
 import { ABORTED_WAIT_MS } from "./settle.ts";
@@ -243,12 +244,14 @@ function listDueCleanup({ cleanup }: StepIntent, { target, journal }: StepContex
   return judge(readJournal(journal.file).events).outcome === "passed" ? cleanup : sparing;
 }
 
+/** Prints the way back to the data that this run's restores have kept. */
 function noteKeptData(
-  { target, journal, residueBefore = [] }: StepContext,
+  { target, journal, runId, playbook }: StepContext,
   found: readonly Residue[],
 ): void {
-  for (const { kind, tag, message, what } of target.throwAway ? [] : found)
-    if (kind === "data-kept" && !residueBefore.some((was) => was.tag === tag))
+  const own = playbook.method.map((_step, index) => `${stepIds(runId, index).tag}-`);
+  for (const { kind, tag = "", message, what } of target.throwAway ? [] : found)
+    if (kind === "data-kept" && own.some((prefix) => tag.startsWith(prefix)))
       appendIfPossible(journal, {
         type: "note",
         data: { kind: "warning", ...recordField("text", message ?? what) },

@@ -6,7 +6,7 @@ import { createError } from "../../src/core/errors.ts";
 import type { RunEvent } from "../../src/core/records/event.ts";
 import { listActive } from "../../src/runner/state.ts";
 import { say } from "../../src/text/say.ts";
-import { leaderData } from "../support/fake-cluster.ts";
+import { cloneData, leaderData } from "../support/fake-cluster.ts";
 import { crashAt, recordCrashPoints } from "./crash-points.ts";
 import { drill } from "./drill.ts";
 import { keepsOldData, listLeftovers, writeThroughout } from "./inspect.ts";
@@ -54,6 +54,17 @@ test("a restore whose run fails keeps the old data", async () => {
   const run = await drill(RESTORE, { set: { rto: "1s" } });
   expect([run.outcome, keepsOldData(run.world)]).toEqual(["failed", true]);
   expect(listNotes(run.events)).toContain(WAY_BACK);
+});
+
+test("a later run neither deletes that data nor presents it as its own", async () => {
+  const run = await drill(RESTORE, {
+    prepare: ({ cluster }) => {
+      for (const { asides } of cluster().etcd.members.values())
+        asides.set("fd-earlier-2-kept", cloneData(leaderData(cluster().etcd)));
+    },
+  });
+  expect([run.outcome, listAsides(run.world)]).toEqual(["passed", ["kept", "kept", "kept"]]);
+  expect(listNotes(run.events)).not.toContain(WAY_BACK);
 });
 
 /** The restored members never start, and with `isStuck` one of them can't be stopped either. */
