@@ -122,6 +122,22 @@ function isFault({ breaks, recovers, victims }: StepIntent): boolean {
   return changesCluster([...breaks, ...recovers], victims);
 }
 
+/** Null if the cluster looks as the step's undo would leave it. */
+function assessIntent(
+  intent: StepIntent,
+  events: readonly RunEvent[],
+  { view, residue }: TargetState,
+): Aftermath | null {
+  const isForward = findDirection(events, intent.step) === "forward";
+  const due = (isForward ? intent.noReturn?.finish : undefined) ?? intent.undo;
+  const [problem] = undoProblems(due, view, residue);
+  const name = describeIntent(intent);
+  if (problem !== undefined)
+    return { state: "broken", detail: `${name}: ${messageText(problemMessage(problem))}` };
+  const detail = `${name} is past its point of no return, and has to be finished`;
+  return isForward ? { state: "unknown", detail } : null;
+}
+
 function assessOpenFaults(
   run: ActiveRun,
   events: readonly RunEvent[],
@@ -151,20 +167,8 @@ function assessOpenFaults(
       state: "unknown",
       detail: `${wasLeft}, and the cluster was not checked`,
     };
-  for (const intent of open) {
-    const finish = findDirection(events, intent.step) === "forward" && intent.noReturn?.finish;
-    const [problem] = undoProblems(finish || intent.undo, target.view, target.residue);
-    if (problem !== undefined)
-      return {
-        state: "broken",
-        detail: `${describeIntent(intent)}: ${messageText(problemMessage(problem))}`,
-      };
-    if (finish)
-      return {
-        state: "unknown",
-        detail: `${describeIntent(intent)} is past its point of no return, and has to be finished`,
-      };
-  }
+  const [unended] = open.flatMap((intent) => assessIntent(intent, events, target) ?? []);
+  if (unended !== undefined) return unended;
   const aboutTimers =
     target.timers === null
       ? "could not check its auto-undo timer"
