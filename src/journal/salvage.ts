@@ -24,7 +24,7 @@ export interface JournalFiles {
 export interface Salvage {
   /** An intact chain. After damage, its last event is `journal.salvaged`. */
   readonly events: readonly RunEvent[];
-  /** What is wrong with the file, or null. */
+  /** The damage to the file, or null. */
   readonly problem: Text | null;
   /** The copy confirms that no step is missing. */
   readonly isConfirmed: boolean;

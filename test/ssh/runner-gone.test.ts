@@ -104,19 +104,34 @@ function abandonedRuns(machines: Machines): void {
     );
     {
       await using _cut = await cutJumpHost(machines);
-      const firstHost = machines.stores[0] ?? machines.hosts[0] ?? "";
-      if (run.lateS !== undefined)
-        await onConsole(
-          machines,
-          firstHost,
-          `sed -i '1a sleep ${run.lateS}' ${UNDO_TIMERS_DIR}/*/run.sh`,
-        );
       await untilAsBefore(onPoll);
     }
     await recover(run);
     const notes = eventsOfType(lab.cli.newestRun(), "note").map(({ data }) => data.text);
     for (const { drill } of run.faults)
       expect(notes.join("\n")).toMatch(new RegExp(`timer of "${drill}" .*\\(fired\\)`));
+  }
+
+  async function finishForward(run: AbandonedRun): Promise<void> {
+    const onEach = (command: string) =>
+      Promise.all(machines.hosts.map((host) => onConsole(machines, host, command)));
+    await abandon(run);
+    const listPending = `find ${UNDO_TIMERS_DIR} -name armed -o -name firing 2>/dev/null; true`;
+    while (run.recovered === undefined && (await onEach(listPending)).join("").trim() !== "") {
+      const lists = servingMemberLists(await readState(machines));
+      expect(lists.slice(1), "a second etcd cluster serves").toEqual([]);
+      await pause(2000);
+    }
+    const { code, stdout, stderr } = await lab.cli.run(["recover"]);
+    expect(code, stdout + stderr).toBe(0);
+    await lab.whole();
+    const state = await readState(machines);
+    expect(servingMemberLists(state)).toHaveLength(1);
+    expect([...state].filter((line) => /^data .*\.fd-.*-kept /.test(line))).toHaveLength(
+      lab.members.length,
+    );
+    await onEach("find /var/lib -maxdepth 5 -name '*fd-*-kept' -prune -exec rm -r {} +");
+    before = await readState(machines);
   }
 
   // Each reload starts a relative timer over, so one without a fixed deadline would never fire.
@@ -132,11 +147,9 @@ function abandonedRuns(machines: Machines): void {
 
   const runs = machines.isK3s ? ABANDONED_ON_K3S : ABANDONED_RUNS;
   for (const run of runs) {
-    if (run.recovered) {
-      test(`${runTitle(run)}: recover restores`, async () => {
-        await abandon(run);
-        await recover(run);
-      });
+    if (run.goesForward) {
+      test(`${runTitle(run)}: one cluster serves, and recover finishes it`, () =>
+        finishForward(run));
     } else if (run.needsRunner) {
       test(`${runTitle(run)}: the plan warns, and recover restores`, {
         timeout: 3 * GIVE_UP_MS + 600_000,
@@ -162,12 +175,7 @@ function abandonedRuns(machines: Machines): void {
         await recover(run);
       });
     } else {
-      test(`${runTitle(run)}: the nodes undo it`, async () => {
-        await nodesUndo(run, (state) => {
-          if (run.lateS !== undefined)
-            expect(servingMemberLists(state).slice(1), "a second etcd cluster serves").toEqual([]);
-        });
-      });
+      test(`${runTitle(run)}: the nodes undo it`, () => nodesUndo(run));
     }
   }
 }

@@ -25,9 +25,9 @@ export interface AbandonedRun {
    * fault is in.
    */
   readonly after?: Op["op"];
-  /** The timer of the first etcd machine fires this much later than the others. */
-  readonly lateS?: number;
-  /** The test runs `recover` before any timer fires. */
+  /** That is past the drill's point of no return. */
+  readonly goesForward?: true;
+  /** The test then runs `recover` before any timer fires. */
   readonly recovered?: true;
   /** The playbook's probes, in YAML. */
   readonly probes?: string;
@@ -103,7 +103,11 @@ export const ABANDONED_RUNS: readonly AbandonedRun[] = [
   { faults: [REPLACE] },
   { faults: [{ ...REPLACE, changes: "members", takesS: 20 }], after: "etcd.memberRemove" },
   { faults: [FORCE] },
-  { faults: [{ ...FORCE, changes: "members", takesS: 60 }], after: "etcd.memberAdd", lateS: 110 },
+  {
+    faults: [{ ...FORCE, changes: "members", takesS: 60 }],
+    after: "etcd.memberAdd",
+    goesForward: true,
+  },
   {
     faults: [
       {
@@ -204,10 +208,10 @@ const RESET: Fault = {
 };
 
 export const ABANDONED_ON_K3S: readonly AbandonedRun[] = [
-  // The first server has its own quorum on the restored data, and the other two have one on the old
-  // data.
-  { faults: [RESET], after: "wait.answers", lateS: 80 },
-  { faults: [{ ...RESET, takesS: 400 }], after: "data.rejoin", recovered: true },
+  // The first server has its own quorum on the restored data, and the other two would have one on
+  // the old data.
+  { faults: [RESET], after: "wait.answers", goesForward: true },
+  { faults: [{ ...RESET, takesS: 400 }], after: "data.rejoin", goesForward: true, recovered: true },
   {
     faults: [
       { ...DNS, takesS: 30 },
@@ -220,8 +224,8 @@ export const ABANDONED_ON_K3S: readonly AbandonedRun[] = [
 /** Time for the test to observe the faults before the first timer fires. */
 const OBSERVE_S = 15;
 
-export function runTitle({ faults, after, lateS }: AbandonedRun): string {
-  return `${faults.map(({ drill }) => drill).join(", ")}${after ? ` after ${after}` : ""}${lateS ? ", one timer late" : ""}`;
+export function runTitle({ faults, after }: AbandonedRun): string {
+  return `${faults.map(({ drill }) => drill).join(", ")}${after ? ` after ${after}` : ""}`;
 }
 
 /** Steps are named after their drills, and their deadlines end at about the same time. */

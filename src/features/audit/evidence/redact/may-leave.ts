@@ -12,7 +12,7 @@ export interface Fields {
   readonly emptied?: string;
   /** Fields that have a list of their own. */
   readonly inner?: Readonly<Record<string, Fields>>;
-  /** How every other field is treated, in an object that has no fixed set of them. */
+  /** The treatment of every other field, in an object without a fixed set of them. */
   readonly rest?: "kept" | "masked";
   /** The keys are the team's names. */
   readonly isMap?: true;
@@ -40,7 +40,7 @@ const BACKUP: Fields = {
   masked: "source subject comparedWith names note message cure cureMessage",
 };
 
-/** What verdicts and findings read from the result of an operation. */
+/** The parts of an operation's result that verdicts and findings read. */
 const RESULT: Fields = {
   kept: `exitCode status isImmutable lacksRoom isHalted tookMs afterMs reachedAfterMs acceptedForMs lease replicas unschedulable node
     unitWithoutRestart changed to idle ignored heldBack of takenAt back servedInMs sizeBytes
