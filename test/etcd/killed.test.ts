@@ -44,7 +44,7 @@ test("recover restores the cluster after a kill between intent and effect", asyn
 });
 
 test("an undo with a password runs as written, although the journal omits the password", async () => {
-  const file = join(lab.cli.dir, "setting");
+  const file = lab.cli.file("setting", "PASSWORD=hunter2\n");
   const write = (text: string): string =>
     JSON.stringify(["sh", "-c", 'echo "$1" >"$2"', "sh", text, file]);
   const effect = JSON.stringify({ argv: ["grep", "-q", "off", file] });

@@ -2,7 +2,9 @@
 // each.
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { releaseOldData } from "../../src/core/operations/builders.ts";
 import type { Op } from "../../src/core/operations/index.ts";
+import { isStop } from "../../src/core/target/needless-stops.ts";
 import type { Target } from "../../src/core/target/target.ts";
 import { findEtcd } from "../../src/system/assets/etcd.ts";
 import { createLocal } from "../../src/targets/local/create.ts";
@@ -128,7 +130,7 @@ test("a restore loses what was written after its snapshot, and its undo brings t
   const { breaks, recovers, undo } = await plan("etcd-snapshot-restore", { from: file });
   await performOnBoth([...breaks, ...recovers]);
   expect(await observe(model)).toMatchObject({ value: "saved" });
-  await performOnBoth(undo);
+  await performOnBoth([...undo.filter(isStop), ...releaseOldData(recovers, false), ...undo]);
   expect(await observe(model)).toMatchObject({ value: "newer" });
 });
 
