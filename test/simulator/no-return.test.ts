@@ -4,6 +4,8 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { createError } from "../../src/core/errors.ts";
 import type { RunEvent } from "../../src/core/records/event.ts";
+import { createJournal, readJournal } from "../../src/journal/journal.ts";
+import { judge } from "../../src/measure/fold/fold.ts";
 import { listActive } from "../../src/runner/state.ts";
 import { say } from "../../src/text/say.ts";
 import { cloneData, leaderData } from "../support/fake-cluster.ts";
@@ -24,13 +26,13 @@ const listAsides = (world: World) =>
     [...asides.keys()].map((tag) => tag.split("-").at(-1)),
   );
 
-async function crashAfter(after: string) {
-  const run = await recordCrashPoints(RESTORE);
+async function crashAfter(after: string, playbook = RESTORE) {
+  const run = await recordCrashPoints(playbook);
   const point = run.points.findLast((each) => each.after === after);
   if (point === undefined) throw new Error(`no point after ${after}`);
   const aftermath = await crashAt(run, point);
-  const journal = listActive(run.home)[0]?.journal ?? "";
-  return { ...aftermath, journal, [Symbol.dispose]: run[Symbol.dispose] };
+  const { journal = "", journalCopy = "" } = listActive(run.home)[0] ?? {};
+  return { ...aftermath, journal, journalCopy, [Symbol.dispose]: run[Symbol.dispose] };
 }
 
 test("Ctrl-C finishes a restore that serves, keeps the old data and prints the way back", async () => {
@@ -101,6 +103,46 @@ test("recover exits with 4 if it can't finish, and finishes once it can", async 
   dead.world.intercept = () => undefined;
   expect([await dead.recover(), isOldCluster(dead.world)]).toEqual([[], false]);
   expect(dead.printed.join()).toContain(WAY_BACK);
+});
+
+test("the report of a finished restore doesn't claim an undo", async () => {
+  using dead = await crashAfter("step.turned");
+  await dead.recover();
+  expect(judge(readJournal(dead.journal).events).reasons[0]).toContain("finished that restore");
+});
+
+/** Leaves an open run as 0.7.0 would have: it never turned, and the old data is within reach. */
+function forgetNoReturn({ journal, journalCopy, world }: Awaited<ReturnType<typeof crashAfter>>) {
+  const { events } = readJournal(journal);
+  for (const file of [journal, journalCopy]) rmSync(file);
+  const old = createJournal(journal, 0, () => undefined);
+  for (const { seq: _seq, prev: _prev, ...event } of events) {
+    const { type, data } = event;
+    if (type === "step.intent") {
+      const { noReturn: _noReturn, ...intent } = data;
+      const recovers = data.recovers.filter(({ op }) => op !== "data.keep");
+      old.append({ type, data: { ...intent, recovers } });
+    } else if (type !== "step.turned" && !(type === "act" && data.op.op === "data.keep"))
+      old.append(event);
+  }
+  old.close();
+  for (const { asides } of world.cluster().etcd.members.values())
+    for (const [tag, data] of asides) {
+      asides.delete(tag);
+      asides.set(tag.replace(/-kept$/, ""), data);
+      break;
+    }
+}
+
+test.each([
+  [RESTORE, "wait.answers"],
+  ["etcd/force-new-cluster", "etcd.memberAdd"],
+])("recover finishes %s that 0.7.0 left open", async (playbook, after) => {
+  using dead = await crashAfter(after, playbook);
+  forgetNoReturn(dead);
+  expect(keepsOldData(dead.world)).toBe(false);
+  const listProblems = writeThroughout(dead.world, "/app/orders");
+  expect([await dead.recover(), listProblems(), keepsOldData(dead.world)]).toEqual([[], [], true]);
 });
 
 test.each([

@@ -50,6 +50,8 @@ function describeDeath(collected: Collected): Text {
   if (change !== undefined)
     return say`the firedrill process died during the drill, and ${describeChange(change)}`;
   const { steps, notes } = collected;
+  if (collected.finishedLater)
+    return say`the firedrill process died during a restore, and a later process finished that restore`;
   const byTimer = steps
     .flatMap(({ intent }) => (intent === null ? [] : (undoneByTimerAt(notes, intent.name) ?? [])))
     .toSorted();

@@ -111,6 +111,8 @@ export interface Collected {
   readonly diedBeforeFinish: boolean;
   /** Another process ran an undo. */
   readonly undoneLater: boolean;
+  /** `recover` finished a step that was past its point of no return. */
+  readonly finishedLater: boolean;
   readonly notes: readonly EventData<"note">[];
   /** The events after the first, without raw measurements. Features find their own here. */
   readonly entries: readonly RunEvent[];
@@ -200,6 +202,7 @@ function startDraft({
     recoverStarted: null,
     diedBeforeFinish: false,
     undoneLater: false,
+    finishedLater: false,
     guards: [],
     assertions: [],
     placed: [],
@@ -287,6 +290,9 @@ const COLLECTORS: { readonly [T in EventType]?: (draft: DraftRun, event: EventOf
   "probe.skipped": (draft, { data }) => draft.skipped.push(data),
   "step.undone": (draft) => {
     if (draft.recoverStarted !== null) draft.undoneLater = true;
+  },
+  "step.settled": (draft) => {
+    if (draft.recoverStarted !== null) draft.finishedLater = true;
   },
   act: (draft, { data }) => {
     // A clean data check from before a fault proves nothing about the data after it.

@@ -11,6 +11,7 @@ import { featureAftermathChecks } from "../../features/joined/aftermath-checks.t
 import { salvageJournal } from "../../journal/salvage.ts";
 import { firingTime } from "../../measure/fold/fired-timer.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
+import { turnOpenRestore } from "../../stored/open-restore.ts";
 import { messageText } from "../../text/say.ts";
 import type { ActiveRun } from "../state.ts";
 import type { Aftermath, SafetyReading } from "./aftermath.ts";
@@ -40,7 +41,7 @@ export function assessDeadRun(
   target: TargetState | null,
   reading: SafetyReading | null = null,
 ): Aftermath {
-  const events = run.isExercise === true ? [] : salvageJournal(run).events;
+  const events = run.isExercise === true ? [] : turnOpenRestore(salvageJournal(run).events);
   if (run.isExercise !== true && events[0]?.type !== "run.started")
     return { state: "unknown", detail: "its journal is missing or damaged" };
   if (

@@ -13,6 +13,7 @@ import { findDirection } from "../../core/records/open-intents.ts";
 import { isStop } from "../../core/target/needless-stops.ts";
 import type { UndoTimer } from "../../core/target/target.ts";
 import { readJournal } from "../../journal/journal.ts";
+import { turnOpenRestore } from "../../stored/open-restore.ts";
 import type { Reason } from "../../text/advised.ts";
 import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
@@ -53,7 +54,7 @@ export async function readDirection(
   { step, name, tag, noReturn }: StepIntent,
 ): Promise<Direction | null> {
   if (noReturn === undefined) return null;
-  const journaled = findDirection(readJournal(journal.file).events, step);
+  const journaled = findDirection(turnOpenRestore(readJournal(journal.file).events), step);
   if (journaled !== null || listKeeps(noReturn).length === 0) return journaled;
   using limit = deadline(say`undoing "${name}"`, READ_MS);
   const residue = await orUnknown(retryRead(() => target.residue([], limit.signal), limit.signal));

@@ -18,6 +18,7 @@ import { type Journal, readJournal } from "../../journal/journal.ts";
 import { appendLedger } from "../../journal/ledger.ts";
 import { reopenJournal, salvageJournal } from "../../journal/salvage.ts";
 import { judge } from "../../measure/fold/fold.ts";
+import { turnOpenRestore } from "../../stored/open-restore.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
@@ -49,7 +50,7 @@ import {
 /** Describes what recovering a run would do: the steps that are still open or have leftovers. */
 export function describePending(run: ActiveRun): readonly Message[] {
   if (run.isExercise === true) return [say`release the exercise's lock on the cluster`];
-  const { events } = salvageJournal(run);
+  const events = turnOpenRestore(salvageJournal(run).events);
   if (events.length === 0)
     return [say`search the target for leftovers (there is no journal to follow)`];
   return [
@@ -122,9 +123,11 @@ export async function recoverRun(
       ...recordField("reason", say`the runner exited before the run finished`),
     },
   });
-  const events = read.isConfirmed
-    ? read.events
-    : await reconcileWithTimers({ journal, target }, options.home, run.run, read.events);
+  const events = turnOpenRestore(
+    read.isConfirmed
+      ? read.events
+      : await reconcileWithTimers({ journal, target }, options.home, run.run, read.events),
+  );
   const restored: Text[] = [];
   const left: Text[] = [];
   const recovery = { run, target, journal, events, options, restored, left };

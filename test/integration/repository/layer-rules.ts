@@ -13,6 +13,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   text: { folders: [], packages: [], node: false },
   util: { folders: ["text"], packages: ["fastest-levenshtein", "croner"], node: true },
   core: { folders: ["text", "util"], packages: ["zod"], node: false },
+  stored: { folders: [...BASE], packages: [], node: false },
   playbook: {
     folders: [...BASE],
     packages: ["yaml", "zod", "tinyglobby", "picomatch"],
@@ -192,7 +193,16 @@ export const RULES: Readonly<Record<string, Rule>> = {
   },
   alarms: { folders: [...BASE, "report"], packages: ["yaml", "zod"], node: true },
   runner: {
-    folders: [...BASE, "applications", "alarms", "journal", "measure", "probes", "runbooks"],
+    folders: [
+      ...BASE,
+      "applications",
+      "alarms",
+      "journal",
+      "measure",
+      "probes",
+      "runbooks",
+      "stored",
+    ],
     packages: ["zod"],
     node: true,
   },
