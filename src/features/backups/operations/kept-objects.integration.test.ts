@@ -1,3 +1,4 @@
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { scratchFolder } from "../../../../test/support/scratch-folder.ts";
@@ -12,7 +13,7 @@ const secret = (name: string, password: string) => ({
   data: { password },
 });
 
-test("an owned Secret that stays missing is put back under its new owner, and a new one is left", async () => {
+test("an owned Secret that stays missing is put back under its new owner, and a replaced value is kept", async () => {
   let stored: Record<string, object[]> = {
     configmaps: [{ metadata: { name: "owner", uid: "old" } }],
     secrets: [secret("lost", "first"), secret("generated", "first")],
@@ -38,4 +39,7 @@ test("an owned Secret that stays missing is put back under its new owner, and a 
     secret("generated", "second"),
     { metadata: { name: "lost", ownerReferences: ownedBy("new") }, data: { password: "first" } },
   ]);
+  const replaced = `${place.file}.replaced`;
+  expect(JSON.parse(readFileSync(replaced, "utf8"))).toEqual([secret("generated", "first")]);
+  expect(statSync(replaced).mode & 0o077).toBe(0);
 });

@@ -12,6 +12,7 @@ import { say } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { makeFolder } from "../../../util/files/make-folder.ts";
 import { type Json, parseJson } from "../../../util/json.ts";
+import { reportProgress } from "../../../util/op-progress.ts";
 import { poll } from "../../../util/poll.ts";
 
 type Place = { readonly namespace: string; readonly file: string };
@@ -20,6 +21,7 @@ type Owners = KubeObject["metadata"]["ownerReferences"];
 
 interface Stored extends KubeObject {
   readonly type?: string;
+  readonly data?: Readonly<Record<string, string>>;
   readonly spec?: { readonly clusterIP?: string };
 }
 
@@ -98,8 +100,10 @@ export async function bringObjectsBack(
   const isSettled = async (): Promise<true | undefined> =>
     !isBeingDeleted((await kube.get("namespaces", namespace, {}, signal)) ?? {}) || undefined;
   await poll(isSettled, { everyMs: 500, signal });
-  const present = new Set((await listObjects(namespace, kube, signal)).map(({ what }) => what));
+  const found = await listObjects(namespace, kube, signal);
+  const present = new Map(found.map(({ what, object }) => [what, object]));
   const missing = readKept(file).filter(({ what }) => !present.has(what));
+  keepReplacedSecrets(file, present);
   const refused: string[] = [];
   const create = async ({ what, path, object }: KeptObject, owners?: Owners): Promise<void> => {
     const post = toCreatable(what, object, owners);
@@ -131,6 +135,20 @@ export async function bringObjectsBack(
     );
   rmSync(file);
   return { created: missing.length };
+}
+
+/** The rebuilt workloads use a Secret's new value, but data elsewhere may need its old one. */
+function keepReplacedSecrets(file: string, present: ReadonlyMap<string, Stored>): void {
+  const replaced = readKept(file).filter(({ what, object }) => {
+    const now = what.startsWith("Secret ") ? present.get(what) : undefined;
+    const values = Object.entries(object.data ?? {});
+    return now !== undefined && values.some(([key, value]) => now.data?.[key] !== value);
+  });
+  if (replaced.length === 0) return;
+  const keptIn = `${file}.replaced`;
+  writeFileAtomic(keptIn, JSON.stringify(replaced.map(({ object }) => object)));
+  const names = joinTexts(replaced.map(({ what }) => what));
+  reportProgress(say`the rebuild gave new values to ${names}; the old ones are kept in ${keptIn}`);
 }
 
 /** Strips the fields that the cluster assigned. */
