@@ -25,3 +25,10 @@ test.each(["kubelet", "k3s-server", "k3s-agent"])(
 test("a machine that runs only kubectl is not a node", () => {
   expect(checkWith("kubectl", "700")).not.toThrow();
 });
+
+test("a pod is on a node, although it can't see the kubelet", () => {
+  const proc = scratchFolder();
+  mkdirSync(join(proc, "self"));
+  writeFileSync(join(proc, "self/environ"), "HOME=/\0KUBERNETES_SERVICE_HOST=10.96.0.1\0");
+  expect(() => refuseNodeAsHost(proc)).toThrow("it runs Firedrill in a pod");
+});
