@@ -157,7 +157,7 @@ test("an inherited kubeconfig must reach the target, unless the command names it
     };
     writeFileSync(join(cwd, name), JSON.stringify(config));
   }
-  const check = (file: string, argv = "deploy"): Promise<void> => {
+  const check = (file: string, argv = "deploy", hasSites = false): Promise<void> => {
     const drilled = playbookContext(`argv: [${argv}], inheritKubeconfig: true`, {
       KUBECONFIG: file,
     });
@@ -167,11 +167,14 @@ test("an inherited kubeconfig must reach the target, unless the command names it
       front: "https://127.0.0.1:3",
       servers: [],
     };
-    const target = { ...drilled.target, connection: () => ({ kube }) };
+    const cluster = { ...drilled.target, connection: () => ({ kube }) };
+    const target = hasSites ? { sites: { targets: new Map([["primary", cluster]]) } } : cluster;
     return requireTargetContext({ ...drilled, target } as unknown as PlaybookContext);
   };
   await expect(check("staging")).resolves.toBeUndefined();
   await expect(check("production", "kubectl, --context=hub")).resolves.toBeUndefined();
+  await expect(check("staging", "deploy", true)).resolves.toBeUndefined();
+  await expect(check("production", "deploy", true)).rejects.toThrow("is not the target's");
   for (const file of ["production", "missing"])
     await expect(check(file)).rejects.toMatchObject({ code: "GUARD_REFUSED" });
 });
