@@ -8,6 +8,7 @@ import { getObjects } from "../../src/core/kube/api-signs.ts";
 import { fleetMetrics } from "../../src/features/offsite/report/fleet/metrics.ts";
 import { clusterStatus } from "../../src/features/offsite/report/fleet/status.ts";
 import { isObject } from "../../src/util/json.ts";
+import { findSecrets } from "../../src/util/secrets/find.ts";
 import { assignsSecret } from "../../src/util/secrets/names.ts";
 import { version } from "../../src/util/version.ts";
 import { attempt } from "../support/attempts.ts";
@@ -209,9 +210,14 @@ describe("secrets in set", needsPrograms("helm"), () => {
     ["playbooks.set", "secret", "shop/db-login"],
     ["playbooks.set", "passwordKey", "password"],
     ["playbooks.set", "hold", "20s"],
+    ["playbooks.set", "url", "postgres://shop:invented@db/shop"],
+    ["playbooks.set", "url", "postgres://shop@db:5432/shop"],
+    ["playbooks.set", "command", "PGPASSWORD=invented psql"],
+    ["playbooks.set", "command", "PGPASSWORD=$OWN psql"],
+    ["playbooks.set", "command", "deploy --token invented"],
   ])("the chart judges %s.%s as masking does", (path, name, value) => {
     const { stdout, stderr } = render(...REQUIRED, `${path}.${name}=${value}`);
-    const isSecret = assignsSecret(name, value);
+    const isSecret = assignsSecret(name, value) || findSecrets(value).length > 0;
     expect([stdout === "", stderr.includes(`remove "${name}"`)], stderr).toEqual([
       isSecret,
       isSecret,

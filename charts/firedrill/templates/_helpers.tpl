@@ -158,5 +158,6 @@ operator: { secret: { secretName: {{ quote . }} } }
 {{- $isReference := and (regexMatch `(?i)^existing|(name|namespace|ref|file|path|dir|stdin|variable|url|(ask|by)pass|(password|user|topology|label|public).?key)$` $name) (not (regexMatch `(?i)webhook.?url$` $name)) }}
 {{- $isObject := and (regexMatch `(?i)^secrets?$|(pull|ssh|tls|key).?secrets?$` $name) (regexMatch `^[a-z\d.-]+(/[\w.-]+)*$` $value) }}
 {{- $isHarmless := regexMatch `^((?i:true|false|yes|no|on|off|none|null)|[01]|\$[A-Z_][A-Z\d_]*|\$\{\w+\})?$` $value }}
-{{- if and $isNamed (not (or $isReference $isObject $isHarmless)) }}true{{ end }}
+{{- $holdsLogin := regexMatch `(?i)://[^\s/:@]*:[^\s/$][^\s/]*@|(passw(or)?d|token|(api|access).?key)=["']?[^\s$"']|--(password|token) +["']?[^\s$"'-]` $value }}
+{{- if or $holdsLogin (and $isNamed (not (or $isReference $isObject $isHarmless))) }}true{{ end }}
 {{- end }}
