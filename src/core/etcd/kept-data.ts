@@ -20,3 +20,8 @@ export function isKeptTag(tag: string): boolean {
 export function isRestoredTag(tag: string): boolean {
   return tag.endsWith(RESTORED);
 }
+
+/** Whether such data stays until a person deletes it. It says nothing about a later run. */
+export function staysForPeople({ tag }: { readonly tag: string }): boolean {
+  return isKeptTag(tag) || isRestoredTag(tag);
+}

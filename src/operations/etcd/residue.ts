@@ -3,7 +3,7 @@
 // and `recover` removes it. Pure functions, shared by all target types.
 
 import { createError, type FiredrillError } from "../../core/errors.ts";
-import { isKeptTag, isRestoredTag } from "../../core/etcd/kept-data.ts";
+import { isKeptTag, staysForPeople } from "../../core/etcd/kept-data.ts";
 import { repairCorrupted } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -71,12 +71,11 @@ export function asidesResidue(
 ): readonly Residue[] {
   const ignored = ignoreFilter(ignoreTags);
   const found = asides.filter(({ tag }) => !ignored(tag));
-  const isForPeople = ({ tag }: AsideFound): boolean => isKeptTag(tag) || isRestoredTag(tag);
   return [
     ...found
-      .filter((aside) => !isForPeople(aside))
+      .filter((aside) => !staysForPeople(aside))
       .map((aside) => asideResidue(aside, isRunning(aside.member))),
-    ...[...Map.groupBy(found.filter(isForPeople), ({ tag }) => tag)].map(([tag, copies]) =>
+    ...[...Map.groupBy(found.filter(staysForPeople), ({ tag }) => tag)].map(([tag, copies]) =>
       keptResidue(tag, copies),
     ),
   ];

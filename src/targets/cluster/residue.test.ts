@@ -301,10 +301,11 @@ test.each([
   ["a team's learner is only listed", true, "cp-1", []],
   ["a learner whose data a drill set aside is promoted", true, "cp-2", ["etcd.memberPromote"]],
   ["any learner on kind is promoted", false, "cp-1", ["etcd.memberPromote"]],
-])("%s", (_name, isTeamsCluster, asideOn, fixes) => {
+  ["data that an earlier restore kept doesn't make a learner ours", true, "cp-2", [], "-kept"],
+])("%s", (_name, isTeamsCluster, asideOn, fixes, ending = "") => {
   const members = [{ name: "m2", machine: "cp-2", learner: true, running: true, alarms: [] }];
   const view = { members, links: [], kube: null } as unknown as ClusterView;
-  const nodes = [on(asideOn, { dataAsides: [{ tag: "fd-ab-1", path: "/aside" }] })];
+  const nodes = [on(asideOn, { dataAsides: [{ tag: `fd-ab-1${ending}`, path: "/aside" }] })];
   const none = { undoTimers: [], keys: [], kube: [], ignoreTags: [] };
   const found = collectResidue({ ...none, families, view, nodes, isTeamsCluster });
   expect(found.find(({ kind }) => kind === "learner")?.fix.map(({ op }) => op)).toEqual(fixes);

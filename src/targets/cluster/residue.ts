@@ -2,6 +2,7 @@
 
 import { basename, dirname } from "node:path";
 import { FiredrillError, isTransient } from "../../core/errors.ts";
+import { staysForPeople } from "../../core/etcd/kept-data.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import type { Residue, UndoTimerState } from "../../core/target/target.ts";
 import { type ClusterView, membersOn } from "../../core/target/view.ts";
@@ -96,7 +97,7 @@ export function collectResidue(seen: {
   );
   const traces = {
     replacedMembers: nodes
-      .filter(({ scan }) => scan.dataAsides.length > 0)
+      .filter(({ scan }) => !scan.dataAsides.every(staysForPeople))
       .map(({ node }) => found.memberOn(node)),
     hasFiller: keys?.some((run) => run.hasFiller) === true,
   };

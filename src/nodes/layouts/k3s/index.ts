@@ -3,6 +3,7 @@
 
 import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
+import { FLAG_FUNCTIONS } from "../flags.ts";
 import type { Layout } from "../layout.ts";
 import { CONTROL_PLANE_ROLES } from "../processes.ts";
 import type { Flavour } from "./flavour.ts";
@@ -17,7 +18,9 @@ const PRINT_LOGGED_ARGUMENTS = readScript(import.meta.url, "print-logged-argumen
 
 /** There is no manifest, so this prints the two settings that Firedrill reads from one. */
 function printApiSettings(dataDir: string): string {
-  return readScript(import.meta.url, "print-api-settings.sh", { DATA_DIR: dataDir });
+  return (
+    FLAG_FUNCTIONS + readScript(import.meta.url, "print-api-settings.sh", { DATA_DIR: dataDir })
+  );
 }
 
 export function k3s(dataDir: string): Layout {

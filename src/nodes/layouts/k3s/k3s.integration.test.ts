@@ -106,6 +106,18 @@ test("a member is named after its node, and is found even with its data set asid
   });
 });
 
+test("the settings in use count, and not those that an earlier restore kept", async () => {
+  const { layout, machine, write } = on(shellNode("k3s.service"));
+  write({
+    "data/server/db/.fd-ab-1-kept/member/member/wal": "",
+    "data/server/db/.fd-ab-1-kept/member/config": CONFIG,
+    "data/server/db/etcd/member/wal": "",
+    "data/server/db/etcd/config": CONFIG.replaceAll("10.9.0.1", "10.9.0.2"),
+  });
+  const found = await layout.etcd.find(machine, signal);
+  expect(found && buildMember(machine, found, layout).peerUrl).toBe("https://10.9.0.2:2380");
+});
+
 test("a kill hits the main process alone, after the service is held", async () => {
   const { etcd, scan, read } = server();
   await etcd.stop("kill", { scan }, signal);

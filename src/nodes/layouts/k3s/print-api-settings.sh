@@ -8,7 +8,7 @@ configured_port() {
     for file in /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*; do
       case $file in *.yaml|*.yml) cat "$file" 2>/dev/null; echo ;; esac
     done | sed -n 's/^["'\'']*https-listen-port["'\'']*:[^0-9#]*\([0-9][0-9]*\).*/\1/p'
-    systemctl show -p ExecStart k3s.service 2>/dev/null | sed -n 's/.*-https-listen-port[= ]\([0-9][0-9]*\).*/\1/p'
+    fd_unit_command k3s.service 2>/dev/null | fd_split_flags | fd_flag https-listen-port
   } | tail -n 1
 }
 # A reset writes the port of a temporary load balancer into k3s.yaml, and it stays there until the
