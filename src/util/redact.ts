@@ -132,7 +132,7 @@ function maskStretch(pieces: readonly Piece[], { from, to, marker }: Stretch): v
 
 /** Fields that hold our own words, ids and digests, by which records refer to each other. */
 const OWN_FIELD =
-  /(?:^|\.)(?:type|op|kind|event|outcome|run|step|drills?|id|tag|victims|fingerprint|sha256|\w*[dD]igest|\w+Head|approvedPlan|target|playbook|(?:target|playbook)\.name)$/;
+  /(?:^|\.)(?:type|op|kind|event|outcome|run|step|drills?|id|tag|victims|namespaces?|canaryNamespace|fingerprint|sha256|\w*[dD]igest|\w+Head|approvedPlan|target|playbook|(?:target|playbook)\.name)$/;
 /** Below these fields, users choose the names. */
 const USERS_FIELD = /(?:^|\.)(?:with|params|parameters|set|headers)\./;
 

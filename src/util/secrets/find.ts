@@ -76,8 +76,12 @@ export function findInSetting(name: string, value: string): readonly Secret[] {
   return [...(isWhole ? [{ name, value }] : []), ...findInText(value, name)];
 }
 
+/** A number under any other name, such as TOKEN_EXPIRY, is a setting for a secret. */
+const ENDS_IN_SECRET = /(?:pass|passw(?:or)?d|pwd?|secret|token|key)$/i;
+
 export function findInEnvironment(env: Environment): readonly Secret[] {
   return Object.entries(env)
+    .filter(([name, value = ""]) => !/^\d+$/.test(value) || ENDS_IN_SECRET.test(name))
     .flatMap(([name, value = ""]) => findInSetting(name, value))
     .map((secret) => ({ ...secret, isAmbient: true }));
 }

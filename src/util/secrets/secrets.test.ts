@@ -142,3 +142,20 @@ test.each([VALUE, "abc", "hunter"])("the password %s is masked in common command
       expect(resolveSecrets(masked, knownSecrets())).toEqual(command);
     });
 });
+
+test("a number in the environment is a secret only if its name ends like one", () => {
+  const env = { JWT_TOKEN_EXPIRY: "86400000", DB_PASSWORD: "73019284" };
+  expect(withSecrets(env, () => redactValues('{"limitMs":86400000,"said":"73019284"}'))).toBe(
+    '{"limitMs":86400000,"said":"[redacted:DB_PASSWORD]"}',
+  );
+});
+
+test("namespaces keep their names, because recover cleans up in them", () => {
+  const name = "checkout-service-api";
+  const started = {
+    namespaces: [name],
+    canaryNamespace: name,
+    podNamespaces: [{ namespace: name }],
+  };
+  expect(knowing("SONAR_PROJECT_KEY", name, () => redactDeep(started))).toEqual(started);
+});
