@@ -5,6 +5,7 @@ const UNSAFE = ["unsafe-no-fsync"];
 
 test.each([
   ["etcd --unsafe-no-fsync --name=a", {}, UNSAFE],
+  ["exec etcd --unsafe-no-fsync \\\n --name a", {}, UNSAFE],
   ["etcd -unsafe-no-fsync=T", {}, UNSAFE],
   ["etcd --unsafe-no-fsync --unsafe-no-fsync=false", {}, []],
   ["etcd", { ETCD_UNSAFE_NO_FSYNC: "1" }, UNSAFE],

@@ -44,7 +44,10 @@ export function durabilityFromCommand(
   env: ReadonlyMap<string, string | null> = new Map(),
 ): Durability | null {
   // A shell may get the whole command as one argument.
-  const words = command.flatMap((arg) => arg.replaceAll(/["']/g, "").split(/\s+/));
+  const words = command
+    .flatMap((arg) => arg.replaceAll(/["']/g, "").split(/\s+/))
+    // A switch never takes the next word, which in a script may be a backslash.
+    .map((word) => (SWITCHES.some((name) => word.endsWith(`-${name}`)) ? `${word}=true` : word));
   const read = (name: string): string | null | undefined => {
     const flag = flagValue(words, name);
     if (flag === undefined) return env.get(`ETCD_${name.toUpperCase().replaceAll("-", "_")}`);
