@@ -45,7 +45,7 @@ export function requiredCapabilities(playbook: Playbook, registry: Registry): re
   ];
 }
 
-const OWN_ACTIONS: ReadonlySet<Capability> = new Set(["command", "nodeCommand", "operator"]);
+export const OWN_ACTIONS: ReadonlySet<Capability> = new Set(["command", "nodeCommand", "operator"]);
 
 /**
  * Whether the team's own commands are part of it, run by Firedrill or by a person. Those can reach

@@ -4,6 +4,7 @@
 import type { MethodStep, Playbook, Registry } from "../../../core/playbook.ts";
 import type { SiteEffect } from "../../../core/records/site-effect.ts";
 import { SITE_LEDGER } from "../../../core/sites/spec.ts";
+import { OWN_ACTIONS } from "../../../core/target/playbook-needs.ts";
 import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
 
 export interface SiteStep extends SiteEffect {
@@ -17,8 +18,7 @@ export function readSiteStep(step: MethodStep, registry: Registry): SiteStep | n
   if (step.kind === "runbook") return { site: step.site, becomes: step.becomes, mayPromote: true };
   const drill = registry.drills.find(({ id }) => id === step.drill);
   const effect = drill?.bind(step.with).siteEffect;
-  const isCustom =
-    drill?.needs.some((need) => ["command", "nodeCommand", "operator"].includes(need)) === true;
+  const isCustom = drill?.needs.some((need) => OWN_ACTIONS.has(need)) === true;
   return { ...effect, site: step.site, mayPromote: isCustom && effect?.fence === undefined };
 }
 
