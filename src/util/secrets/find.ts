@@ -12,7 +12,7 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 const WORD = String.raw`(?:"(?<double>[^"]*)"|'(?<single>[^']*)'|(?<bare>[^\s"';&|]+))`;
 const NAME = String.raw`(?<name>[\w.-]{1,99})`;
-/** What may stand between a program's name and one of its options. */
+/** The text between a program's name and one of its options. */
 const OPTIONS = String.raw`(?= )(?:[^\n;|&]|(?<=\\)\n){0,300}?`;
 /** Each finds a value without consuming it, because it may hold the next assignment. */
 const ASSIGNMENTS: readonly RegExp[] = [
