@@ -49,7 +49,7 @@ spec:
           command: [sh, -ec]
           args:
             - |
-              grep -q ci.corp.test /etc/resolv.conf
+              case $(cat /etc/resolv.conf) in *ci.corp.test*) ;; *) exit 1 ;; esac
               until wget -qO- http://db.default.svc.cluster.local/hosts; do sleep 1; done >/dev/null
               for host in db.acme.test corp.test api.acme.test pay.acme.test; do wget -qO- http://$host/hosts >/dev/null; done
 `;
