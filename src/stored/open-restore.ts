@@ -34,14 +34,14 @@ export function turnOpenRestore(events: readonly RunEvent[]): readonly RunEvent[
   );
 }
 
-function deriveNoReturn({ drill, tag, breaks, recovers }: StepIntent): NoReturn {
+function deriveNoReturn({ tag, breaks, recovers }: StepIntent): NoReturn {
   const at = recovers.findIndex(({ op }) => op === "member.start");
   const listMembers = (name: "data.setAside" | "data.copyAside"): string[] =>
     breaks.flatMap((op) => (op.op === name ? [op.member] : []));
   const [emptied, survivors] = [listMembers("data.setAside"), listMembers("data.copyAside")];
   const members = [...survivors, ...emptied];
   const keeps = members.map((member): Op => ({ op: "data.keep", member, tag }));
-  if (drill === "etcd-snapshot-restore") return { at, finish: [...keeps, ...recovers.slice(at)] };
+  if (survivors.length === 0) return { at, finish: [...keeps, ...recovers.slice(at)] };
   return {
     at,
     finish: [

@@ -90,13 +90,13 @@ test("an operation from a later version's journal counts as a change to the clus
   expect([opFacts(later).role, drilledPart(later)]).toEqual(["change", null]);
 });
 
-test("only drills and the code that defines or performs an operation name it, in whole or in part", () => {
+test("only drills and the code that defines, performs or converts an operation name it, in whole or in part", () => {
   const src = new URL("../../../src/", import.meta.url);
   const files = readdirSync(src, { recursive: true, encoding: "utf8" }).filter(
     (file) =>
       /(?<!\.test)\.ts$/.test(file) &&
       !file.startsWith("core/operations/") &&
-      !/^(operations|backups|rebuild|nodes|targets|drills)\b/.test(layerOf(file)),
+      !/^(operations|backups|rebuild|nodes|targets|drills|stored)\b/.test(layerOf(file)),
   );
   const banned = new Set(
     names.flatMap((name) => [name, name.replace(/\..*/, "."), name.replace(/.*\./, ".")]),
