@@ -2,15 +2,15 @@
 import { expect } from "vitest";
 import { readFences } from "./documented-commands.ts";
 
-/**
- * Times, counts, IDs and members' names differ between runs, and so do units and wrapping. A time
- * gets its bounds only if they are wide.
- */
-function keepWording(text: string): string {
+/** A time gets its bounds only if they are wide. In a table, their rest may wrap below the row. */
+const BOUNDS = /\s+\([\d.]+\s+(?:ms|s|min)\s+to\b[^)]*?(?:\)|(?<=\S)(?= {2}))/g;
+
+/** Times, counts, IDs and members' names differ between runs, and so do units and wrapping. */
+export function keepWording(text: string): string {
   return text
+    .replaceAll(BOUNDS, "")
     .replaceAll(/\S*\d\S*(?:\s+(?:ms|s|min)\b[.,)]*)?/g, "#")
     .replaceAll(/\s+/g, " ")
-    .replaceAll(/# # to #(?: ?: [a-z ]+\))?/g, "#")
     .trim();
 }
 
