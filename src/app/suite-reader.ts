@@ -4,6 +4,7 @@ import type { Plan } from "../core/plan.ts";
 import type { TargetName } from "../core/target/target-type.ts";
 import type { Signer } from "../evidence/keys.ts";
 import type { KnownKey } from "../evidence/known-keys.ts";
+import type { Rerendered } from "../evidence/other-version.ts";
 import type { VerifyResult } from "../evidence/verify/result.ts";
 import type { Language, Text } from "../text/say.ts";
 
@@ -31,6 +32,8 @@ export interface SuiteReader {
   ) => Promise<VerifyResult>;
   /** Renders its report in one format. Throws USAGE for an unknown format. */
   readonly render: (dir: string, format: string, language: Language) => Promise<string>;
+  /** Today's reports, if another version sealed the folder. Null if `write` may replace them. */
+  readonly rerenderStored: (dir: string, language: Language) => Promise<Rerendered | null>;
   /** Regenerates its reports, and returns the verdict. */
   readonly write: (
     dir: string,

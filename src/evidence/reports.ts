@@ -20,8 +20,11 @@ import { LANGS } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
 import { ENGLISH, type Language, type Message, say, type Text } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
+import { version } from "../util/version.ts";
 import { REDACTION_FILE, readAliases, renderWithAliases } from "./aliases.ts";
+import { changesSealedFile, type Rerendered, readSealedDigests } from "./other-version.ts";
 import { digestsText, parseDigests, readRedactedJournal } from "./redacted-journal.ts";
+import { checkJournal } from "./verify/journal-check.ts";
 
 /** Other users may read reports. */
 const REPORT_MODE = 0o644;
@@ -160,6 +163,7 @@ function renderDerivedFiles(
   dir: string,
   read: Events,
   folded: RunRecord<Text>,
+  wanted: Language = ENGLISH,
 ): ReadonlyMap<string, string> {
   const record = printRecord(folded);
   const files = Object.entries(FILES).map(
@@ -170,19 +174,22 @@ function renderDerivedFiles(
     ...files,
     ...(runbook === null ? [] : [[RUNBOOK_FILE, runbook] as const]),
     [DIGESTS_FILE, digestsText(read.events, read.head)],
-    ...renderTranslations(dir, read, folded),
+    ...renderTranslations(dir, read, folded, wanted),
   ]);
 }
 
-/** Expected contents of the translated reports that a folder already has. */
+/** Expected contents of the translated reports that a folder already has, and of `wanted`. */
 function renderTranslations(
   dir: string,
   read: Events,
   folded: RunRecord<Text>,
+  wanted: Language,
 ): readonly (readonly [name: string, content: string])[] {
   return LANGS.flatMap((lang) => {
     const existing = TRANSLATED.filter(
-      (format) => lang !== "en" && existsSync(join(dir, `report.${lang}.${format}`)),
+      (format) =>
+        lang !== "en" &&
+        (lang === wanted.lang || existsSync(join(dir, `report.${lang}.${format}`))),
     );
     if (existing.length === 0) return [];
     const language = LANGUAGES[lang];
@@ -205,6 +212,20 @@ export function writeReports(dir: string): RunRecord {
   });
   for (const [name, content] of files) writeFileAtomic(join(dir, name), content, REPORT_MODE);
   return record;
+}
+
+/** Today's reports of a run whose folder another version sealed. Null for any other run. */
+export function rerenderStoredRun(dir: string, language: Language): Rerendered | null {
+  const sealed = readSealedDigests(dir);
+  const { toolVersion, seals } = checkJournal(readFileSync(join(dir, "events.jsonl")));
+  // Once `recover` has added to the journal, the sealed reports are outdated.
+  const isOutdated = seals.slice(0, -1).some(({ digest }) => digest === sealed.get("events.jsonl"));
+  if (toolVersion === version() || sealed.size === 0 || isOutdated) return null;
+  return fromEvents(dir, (read) => {
+    const folded = fold(read);
+    const files = renderDerivedFiles(dir, read, folded, language);
+    return changesSealedFile(sealed, files) ? { files, verdict: folded.verdict } : null;
+  });
 }
 
 /**

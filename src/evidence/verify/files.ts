@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { abbreviateList } from "../../text/lists.ts";
-import { counted, type Message, say, type Text } from "../../text/say.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { classifyFiles, digestFile, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
 import type { Check, CheckResults } from "./check.ts";
 
@@ -12,12 +12,18 @@ import type { Check, CheckResults } from "./check.ts";
  */
 const WINDOWS_FILE = /(^|\/)(thumbs\.db|ehthumbs\.db|desktop\.ini)$|[:\uf03a]Zone\.Identifier$/i;
 
-export interface FilesChecked {
-  readonly checks: readonly Check[];
-  readonly notChecked: readonly Text[];
+export interface FilesCompared extends CheckResults {
+  /** Files of another version that differ from ours, through their wording or through an edit. */
+  readonly reworded: readonly string[];
+}
+
+/** Here, the reworded files are those that SHA256SUMS leaves out, such as translations. */
+export interface FilesChecked extends FilesCompared {
   /** Digests from SHA256SUMS; empty if it is missing or unreadable. */
   readonly listed: ReadonlyMap<string, string>;
 }
+
+export const NOTHING_COMPARED: FilesCompared = { checks: [], notChecked: [], reworded: [] };
 
 /** The version that made a run, and this one. */
 interface Versions {
@@ -42,6 +48,7 @@ export function checkFiles(
     return {
       checks: [{ name: "complete", ok: false, detail }],
       notChecked: [say`whether files changed (there is no SHA256SUMS)`],
+      reworded: [],
       listed: new Map(),
     };
   }
@@ -94,10 +101,6 @@ export function checkFiles(
       },
     ],
     notChecked: [
-      ...reworded.map(
-        (name) =>
-          say`${name} (the run is from another Firedrill version; regenerate this file before you rely on it)`,
-      ),
       ...unlisted
         .filter((name) => WINDOWS_FILE.test(name))
         .map((name) => say`${name} (created by Windows; not part of the run)`),
@@ -105,6 +108,7 @@ export function checkFiles(
         (name) => say`${name} (SHA256SUMS leaves out hidden, lock and partial files)`,
       ),
     ],
+    reworded,
     listed: digests,
   };
 }
@@ -126,14 +130,14 @@ function isForeign(
 }
 
 /**
- * Compares each derived file byte for byte. If another version made the run, a difference is
- * reported but does not fail.
+ * Compares each derived file byte for byte. If another version made the run, a difference
+ * fails no check, and is left to `findDoubt`.
  */
 export function checkRebuilt(
   dir: string,
   rebuilt: ReadonlyMap<string, string>,
   versions: Versions,
-): CheckResults {
+): FilesCompared {
   const differences = [...rebuilt].flatMap(([name, text]) => {
     const exists = existsSync(join(dir, name));
     const place: Message | null = exists
@@ -166,7 +170,26 @@ export function checkRebuilt(
         ({ detail }) =>
           say`whether a report file was edited: ${detail}, but the run is from version ${versions.ran ?? say`unknown`} and this is version ${versions.now}`,
       ),
+    reworded: same ? [] : differences.map(({ name }) => name),
   };
+}
+
+/**
+ * Names the files that were neither regenerated nor covered by a checked signature; null if there
+ * are none. Anyone can write a new SHA256SUMS, so its digests alone confirm nothing.
+ */
+export function findDoubt(
+  files: FilesChecked,
+  compared: FilesCompared,
+  signatureChecks: readonly Check[],
+): Message | null {
+  const isSigned = signatureChecks.some(({ name, ok }) => name === "signature" && ok);
+  const names = [...new Set([...(isSigned ? [] : compared.reworded), ...files.reworded])];
+  if (names.length === 0) return null;
+  const doubt = say`another version of Firedrill wrote ${abbreviateList(names)}, and no checked signature rules out an edit`;
+  return isSigned
+    ? say`${doubt}; delete these files from a copy of the folder, and verify the copy`
+    : say`${doubt}; verify with that version or the signer's --key, or regenerate the reports with: firedrill report render`;
 }
 
 /** Describes the first difference and counts the rest; null if there are none. */

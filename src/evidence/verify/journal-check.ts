@@ -26,6 +26,8 @@ export interface JournalCheck {
   readonly toolVersion: string | null;
   /** Time of the last `run.finished`, Unix ms. */
   readonly finishedAt: number | null;
+  /** Data of the last `run.finished`. */
+  readonly finished: unknown;
 }
 
 /**
@@ -55,6 +57,9 @@ export function checkJournal(bytes: Buffer): JournalCheck {
   const last = lines.at(-1);
   const first = lines[0];
   const data = first === undefined ? {} : eventData(first);
+  const finished = lines
+    .slice(0, intactLines)
+    .findLast((line) => eventType(line) === "run.finished")?.event;
   return {
     lines: intactLines,
     head,
@@ -64,7 +69,8 @@ export function checkJournal(bytes: Buffer): JournalCheck {
     run: stringField(data, "run"),
     ledgerHead: stringField(data, "ledgerHead"),
     toolVersion: isObject(data["tool"]) ? stringField(data["tool"], "version") : null,
-    finishedAt: finishedAt(lines.slice(0, intactLines)),
+    finishedAt: parseTime(finished?.["ts"]),
+    finished: finished?.["data"],
   };
 }
 
@@ -104,8 +110,7 @@ function orderProblem(lines: readonly ChainLine[], index: number): Message | nul
   return null;
 }
 
-function finishedAt(lines: readonly ChainLine[]): number | null {
-  const ts = lines.findLast((line) => eventType(line) === "run.finished")?.event?.["ts"];
+function parseTime(ts: unknown): number | null {
   const ms = typeof ts === "string" ? Date.parse(ts) : Number.NaN;
   return Number.isNaN(ms) ? null : ms;
 }

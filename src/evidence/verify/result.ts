@@ -8,8 +8,10 @@ export interface VerifyResult {
   readonly ok: boolean;
   /** Converted line endings prevented verification; `ok` is false. */
   readonly unreadable?: true;
+  /** No check failed, but some files could have been edited unnoticed; `ok` is false. */
+  readonly unconfirmed?: true;
   readonly checks: readonly Check[];
-  /** Detail of the first failed check. */
+  /** Detail of the first failed check, or the reason why the files are unconfirmed. */
   readonly firstProblem: Text | null;
   /** Never empty. */
   readonly notChecked: readonly Text[];
@@ -20,3 +22,14 @@ export const LIMITS: readonly Message[] = [
   say`the ledger's timestamps (they come from the runner's own clock)`,
   say`who ran the drill (anyone who has the signing key can create and sign a run's records)`,
 ];
+
+/** The part of a result that says whether the folder holds. `doubt` is why its files may not. */
+export function concludeChecks(
+  checks: readonly Check[],
+  doubt: Text | null,
+): Omit<VerifyResult, "run" | "notChecked"> {
+  const failed = checks.find(({ ok }) => !ok);
+  if (failed === undefined && doubt !== null)
+    return { ok: false, unconfirmed: true, checks, firstProblem: doubt };
+  return { ok: failed === undefined, checks, firstProblem: failed?.detail ?? null };
+}

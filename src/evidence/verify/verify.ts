@@ -9,11 +9,12 @@ import { counted, type Message, say } from "../../text/say.ts";
 import { attestedResult, runStatement } from "../statement.ts";
 import { type ApprovalRequest, checkApproval } from "./approval.ts";
 import type { Check, CheckResults } from "./check.ts";
-import { checkFiles, checkRebuilt } from "./files.ts";
+import { checkFiles, checkRebuilt, findDoubt, NOTHING_COMPARED } from "./files.ts";
 import { checkJournal, type JournalCheck } from "./journal-check.ts";
 import { checkLedger } from "./ledger.ts";
-import { LIMITS, type VerifyResult } from "./result.ts";
+import { concludeChecks, LIMITS, type VerifyResult } from "./result.ts";
 import { checkSignatures } from "./signatures.ts";
+import { checkStoredResult } from "./stored-result.ts";
 import type { TrustedInputs } from "./verifier.ts";
 
 export interface VerifyOptions extends TrustedInputs {
@@ -36,8 +37,7 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
   const versions = { ran: journal.toolVersion, now: options.version };
   const files = checkFiles(dir, rebuilt, journal.sealed || !existsSync(journalFile), versions);
   const same = versions.ran === versions.now;
-  const compared =
-    rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
+  const compared = rebuilt === null ? NOTHING_COMPARED : checkRebuilt(dir, rebuilt, versions);
   const record = rebuilt === null ? null : parseRebuiltRecord(rebuilt);
   const identity = checkIdentity(dir, journal);
   const ledger = checkLedger(options.ledger, journal);
@@ -56,6 +56,7 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
     ...files.checks,
     ...journalChecks(journal),
     ...(typeof made === "string" ? [rebuildFailure(made)] : []),
+    ...checkStoredResult(dir, journal.finished, compared),
     ...compared.checks,
     ...identity.checks,
     ...ledger.checks,
@@ -63,12 +64,9 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
     ...approval.checks,
     ...added.flatMap((each) => each.checks),
   ];
-  const failed = checks.find(({ ok }) => !ok);
   return {
     run: journal.run,
-    ok: failed === undefined,
-    checks,
-    firstProblem: failed?.detail ?? null,
+    ...concludeChecks(checks, findDoubt(files, compared, signatures.checks)),
     notChecked: [
       ...files.notChecked,
       ...(rebuilt === null

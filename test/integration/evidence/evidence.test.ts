@@ -198,7 +198,7 @@ describe("files", () => {
     expect(first).toMatch(/^run\.json does not match the journal \(line \d+, byte \d+\)$/);
   });
 
-  test("a report that differs from the journal is only noted if another version made the run", () => {
+  test("a report that differs from the journal is unconfirmed if another version made the run", () => {
     using run = intact.copy();
     for (const name of ["SHA256SUMS.sig", "run.att.sigstore.json"]) rmSync(join(run.dir, name));
     run.write("report.md", "of an earlier version\n");
@@ -209,7 +209,7 @@ describe("files", () => {
       "report.md does not match the journal (line 1, byte",
     );
     const later = verify("9.9.9");
-    expect(later.ok).toBe(true);
+    expect(later).toMatchObject({ ok: false, unconfirmed: true });
     expect(later.notChecked.join("\n")).toContain(
       "the run is from version 0.1.0 and this is version 9.9.9",
     );

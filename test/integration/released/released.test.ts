@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { globSync } from "tinyglobby";
 import { afterAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
@@ -26,6 +26,7 @@ import { recoverRun } from "../../../src/runner/undo/recover.ts";
 import { kindRecords, readAddresses } from "../../../src/targets/kind/record.ts";
 import { CHINESE } from "../../../src/text/languages.ts";
 import { messageText } from "../../../src/text/say.ts";
+import { sha256 } from "../../../src/util/digest.ts";
 import { version } from "../../../src/util/version.ts";
 import { fakeBucket } from "../../support/fake-bucket.ts";
 import { findImpossible } from "../../support/impossible.ts";
@@ -78,8 +79,65 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect(ran.code, `${args.join(" ")}\n${ran.out}${ran.err}`).toBe(0);
     return ran.out;
   };
+  const expectUnconfirmed = async (...args: readonly string[]): Promise<void> => {
+    const { code, out } = await cli("report", "verify", ...args);
+    expect([code, out]).toEqual([
+      3,
+      expect.stringMatching(/ok +run\.json +its outcome.*could not check: another version/s),
+    ]);
+  };
+  /** No signature covers them. */
+  const deleteTranslations = (): void => {
+    for (const file of globSync("**/report.zh-CN.*", { cwd, absolute: true })) rmSync(file);
+  };
+  const editAndSum = (run: string, name: string, edit: (text: string) => string): void => {
+    const [file, sums] = [name, "SHA256SUMS"].map((each) => join(cwd, "reports", run, each));
+    const before = readFileSync(file ?? "", "utf8");
+    expect(edit(before)).not.toBe(before);
+    writeFileSync(file ?? "", edit(before));
+    writeFileSync(
+      sums ?? "",
+      readFileSync(sums ?? "", "utf8").replace(sha256(before), sha256(edit(before))),
+    );
+  };
+
+  test.for([
+    ["outcome", "run.json", /(?<=^ "outcome": ")\w+/m, "inconclusive", 1],
+    ["verdict", "run.json", /(?<=^ {3}"verdict": ")met/m, "missed", 1],
+    ["figure", "run.json", /(?<=Ms": )\d/, "77", 3],
+    ["page", "report.html", /<\/body>/, "Passed</body>", 3],
+  ] as const)("an edited %s never verifies", async ([, name, pattern, text, code]) => {
+    editAndSum(signed, name, (before) => before.replace(pattern, text));
+    expect((await cli("report", "verify", "--key", "test-run.pub", signed)).code).toBe(1);
+    for (const file of globSync(["SHA256SUMS.sig", "run.att.*", "review.json*"], {
+      cwd: join(cwd, "reports", signed),
+      absolute: true,
+    }))
+      rmSync(file);
+    expect((await cli("report", "verify", signed)).code).toBe(code);
+  });
+
+  test("no signature covers a translated page", async () => {
+    writeFileSync(join(cwd, "reports", signed, "report.zh-CN.html"), "Passed");
+    await expectUnconfirmed("--key", "test-run.pub", signed);
+  });
+
+  test("report render leaves the sealed folders alone, and writes elsewhere", async () => {
+    const exercises = globSync("exercises/*/exercise.json", { cwd }).map(dirname);
+    const readFolders = () =>
+      globSync(["reports/**", "exercises/**"], { cwd, absolute: true })
+        .toSorted()
+        .map((file) => [file, sha256(readFileSync(file))]);
+    const before = readFolders();
+    for (const run of [signed, recovered, ...exercises]) {
+      const [page = ""] = (await runOk("report", "render", "--lang", "zh-CN", run)).split(/[:：]/);
+      expect(readFileSync(join(cwd, page), "utf8")).toContain('<html lang="zh-CN">');
+    }
+    expect(readFolders()).toEqual(before);
+  });
 
   test("signed and unsigned runs verify, a changed run fails, and an unfinished one is reported", async () => {
+    deleteTranslations();
     const output = await runOk(
       "report",
       "verify",
@@ -94,7 +152,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     // The pages of these versions were worded differently, which is reported but does not fail.
     if (made < "0.4.0")
       expect(output).toContain(`the run is from version ${made} and this is version ${version()}`);
-    for (const run of [refused, recovered]) await runOk("report", "verify", run);
+    for (const run of [refused, recovered, signed]) await expectUnconfirmed(run);
     expect((await cli("report", "verify", open)).out).toContain("without its final seal entry");
     const journal = join(cwd, "reports", signed, "events.jsonl");
     writeFileSync(journal, readFileSync(journal, "utf8").replace("A. Tester", "B. Tester"));
@@ -165,6 +223,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   });
 
   test("a review is shown and can be continued with the same key", async () => {
+    deleteTranslations();
     expect(await runOk("report", "review", signed)).toContain(
       "The runbook names a host that is gone",
     );
@@ -188,10 +247,11 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   test("plain and redacted packs verify, and the same runs can be packed again", async () => {
     for (const pack of ["pack", "redacted"]) {
       unpack(join(cwd, `${pack}.tar.gz`), join(cwd, "packs"));
-      for (const run of [refused, recovered])
-        await runOk("report", "verify", join("packs", pack, run));
-      await runOk("report", "verify", "--key", "test-run.pub", join("packs", pack, signed));
+      for (const run of [refused, recovered]) await expectUnconfirmed(join("packs", pack, run));
     }
+    deleteTranslations();
+    await runOk("report", "verify", "--key", "test-run.pub", join("packs", "pack", signed));
+    await expectUnconfirmed("--key", "test-run.pub", join("packs", "redacted", signed));
     const quarter = `${signed.slice(0, 4)}Q${Math.ceil(Number(signed.slice(4, 6)) / 3)}`;
     const args = ["--quarter", quarter, "--key", "test-run.pub", "-o", "new.tar.gz"];
     expect((await cli("report", "pack", ...args)).out).toContain(`runs from ${quarter}`);
@@ -389,10 +449,12 @@ test.each(readdirSync(join(archives, "buckets")))(
       server.objects.set(key, readFileSync(join(stored, key)));
     const runs = readdirSync(stored).filter((name) => /^\d{8}T/.test(name));
     for (const args of [...runs.map((run) => ["report", "verify", run]), ["ledger", "verify"]]) {
+      // The runs' reports are another version's, and no key is given.
+      const code = args[0] === "report" ? 3 : 0;
       const { io, ran } = captureIo(mkdtempSync(join(stored, "cwd-")), {
         env: { ...server.env, FIREDRILL_REPORTS: server.url },
       });
-      expect(ran(await runCli(args, io))).toMatchObject({ code: 0 });
+      expect(ran(await runCli(args, io))).toMatchObject({ code });
     }
 
     using bucket = openBucket(server.url, server.env);
@@ -425,8 +487,11 @@ test.each(readdirSync(join(archives, "sites")))(
     for (const run of runs) expect(findImpossible(fold(run)), run).toEqual([]);
     for (const run of [switchover, failover]) {
       expect(fold(run).outcome).toBe("passed");
-      for (const args of [["verify"], ...FORMATS.map((format) => ["render", "--format", format])])
-        expect(await invokeCli(cwd, "report", ...args, run)).toMatchObject({ code: 0 });
+      expect(await invokeCli(cwd, "report", "verify", run)).toMatchObject({ code: 3 });
+      for (const format of FORMATS)
+        expect(await invokeCli(cwd, "report", "render", "--format", format, run)).toMatchObject({
+          code: 0,
+        });
     }
     expect(fold(failover).verdict).toContain('from "standby" to "primary" in 24.6 s');
     expect(await invokeCli(cwd, "ledger", "verify")).toMatchObject({ code: 0 });

@@ -1,12 +1,13 @@
-// The unsigned sample reports must match what today's code renders from their journals. If stale, run
-// `firedrill report render` on each run, then `firedrill report index` on each folder. A signed sample
-// can't be rendered again, so it only has to verify. For new journals, run scripts/record-samples.ts.
+// The unsigned sample reports must match what today's code renders from their journals. If stale, delete
+// each run's SHA256SUMS, run `firedrill report render` on it, then `firedrill report index` on each folder.
+// A signed sample can't be rendered again, so it only has to verify. For new journals, run scripts/record-samples.ts.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { globSync } from "tinyglobby";
 import { describe, expect, test } from "vitest";
 import { drills } from "../../../src/drills/index.ts";
+import { singleKey } from "../../../src/evidence/known-keys.ts";
 import { readLedger } from "../../../src/evidence/ledger/read.ts";
 import { derivedFiles } from "../../../src/evidence/reports.ts";
 import { verifyFolder } from "../../../src/evidence/verify/folder.ts";
@@ -37,21 +38,31 @@ test.each(listFolders(samples, "events.jsonl").filter(isUnsigned))(
   },
 );
 
-describe.each([samples, recorded])("%s", (top) => {
+const listKeys = (dir: string) =>
+  isUnsigned(dir)
+    ? []
+    : [
+        singleKey("exercise.pub", dirname(dir), "run"),
+        singleKey("review.pub", dirname(dir), "review"),
+      ];
+
+// The recorded runs are unsigned, and have another version's reports.
+describe.each([
+  [samples, { ok: true }],
+  [recorded, { unconfirmed: true }],
+])("%s", (top, wanted) => {
   test.each(listFolders(top, "events.jsonl"))("%s verifies", (dir) => {
-    const { ok, checks, firstProblem } = verifyFolder(dir, {
-      keys: [],
-      ledger: join(dir, "../ledger.jsonl"),
-    });
-    expect([ok, firstProblem], JSON.stringify(checks)).toEqual([true, null]);
+    const result = verifyFolder(dir, { keys: listKeys(dir), ledger: join(dir, "../ledger.jsonl") });
+    expect(result, JSON.stringify(result)).toMatchObject(wanted);
   });
 
   test("the exercise verifies", () => {
     const [dir = ""] = listExercises(join(top, "exercise"));
     const runs = exerciseRunFolders(dir).map((run) =>
-      verifyFolder(run, { keys: [], ledger: null }),
+      verifyFolder(run, { keys: listKeys(run), ledger: null }),
     );
-    expect(verifyExercise(dir, [], runs).firstProblem).toBeNull();
+    const result = verifyExercise(dir, listKeys(dir), runs);
+    expect(result, JSON.stringify(result)).toMatchObject(wanted);
   });
 });
 

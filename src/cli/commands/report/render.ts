@@ -1,5 +1,5 @@
 // The command `firedrill report render`: regenerate reports from their journals.
-import { relative } from "node:path";
+import { basename, join, relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { writeRunReports } from "../../../app/run/reports.ts";
 import { resolveReportsDir } from "../../../app/run/resolve-reports-dir.ts";
@@ -9,6 +9,7 @@ import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
+import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
@@ -26,6 +27,8 @@ export const help: CommandHelp = {
     "report.md, junit.xml, ctrf.json and events.digests. For a language other than English, " +
     "it also writes report.LANG.html and report.LANG.md. A killed run's report is marked " +
     "incomplete.\n\n" +
+    "A folder that another version of Firedrill sealed is left as it is. Its reports go to " +
+    "rendered/ in Firedrill's home, and the command prints their path.\n\n" +
     "FORMAT is html, md, github (a job summary), junit, ctrf, oscal, json or csv (one sample " +
     "per line). An exercise supports html, md, junit and json.",
   options: [
@@ -65,7 +68,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (runs.length === 0)
     throw createError("USAGE", say`no run was specified`, say`name its folder`);
   const language = await languageFor(io, help, options);
-  const { renderRun, reportPage, samplesCsv } = await import("../../../evidence/reports.ts");
+  const { renderRun, reportPage, rerenderStoredRun, samplesCsv } = await import(
+    "../../../evidence/reports.ts"
+  );
   if (format !== undefined) {
     if (runs.length !== 1)
       throw createError("USAGE", say`--format takes only one run`, say`name one folder`);
@@ -85,16 +90,29 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   };
   for (const run of runs) {
     const dir = runFolder(io, run, reportsDir);
-    const verdict = await (findSuiteReader(dir)?.write(dir, signer, language, warn) ??
-      writeRun(dir));
+    const suite = findSuiteReader(dir);
+    const stored = await (suite?.rerenderStored ?? rerenderStoredRun)(dir, language);
+    const out = stored === null ? dir : writeElsewhere(io, dir, stored.files);
+    const verdict =
+      stored?.verdict ?? (await (suite?.write(dir, signer, language, warn) ?? writeRun(dir)));
     io.stdout.write(
       printLines(
-        [say`${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}: ${verdict}`],
+        [say`${`${relative(io.cwd, out) || "."}/${reportPage(language)}`}: ${verdict}`],
         language,
       ),
     );
   }
   return EXIT.passed;
+}
+
+/** Returns the folder. It lies outside the reports, where nothing takes it for evidence. */
+function writeElsewhere(io: Io, dir: string, files: ReadonlyMap<string, string>): string {
+  const out = join(io.home, "rendered", basename(dir));
+  for (const [name, text] of files) writeFileAtomic(join(out, name), text);
+  io.stderr.write(
+    `note: another version of Firedrill sealed ${basename(dir)}, so its folder and signature stay as they are\n`,
+  );
+  return out;
 }
 
 /** Writes in chunks, to avoid one system call per sample. */

@@ -99,7 +99,10 @@ export const help: CommandHelp = {
     [0, "all checks passed"],
     [1, "a check failed"],
     [2, "no such run, or a key that cannot be used"],
-    [3, "could not check: the line endings were changed to CRLF"],
+    [
+      3,
+      "could not check: another version wrote the reports and no signature was checked, or the line endings were changed to CRLF",
+    ],
   ],
 };
 
@@ -123,11 +126,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const language = await languageFor(io, help, options);
   const { oneLine } = await import("../../../report/html/escape.ts");
   let failed = 0;
-  let unreadable = 0;
+  let unchecked = 0;
   for (const dir of dirs) {
     const result = await verifyEvidence(io, dir, { keys, ledger: ledger ?? null, allowedSigners });
     const shown = relative(io.cwd, dir) || basename(dir);
-    if (result.unreadable === true) unreadable += 1;
+    if (result.unreadable === true || result.unconfirmed === true) unchecked += 1;
     else if (!result.ok) failed += 1;
     if (options.on("json"))
       io.stdout.write(
@@ -139,7 +142,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
           `${line.replace(/^( *)(.*)$/s, (_all, indent: string, rest: string) => indent + oneLine(rest))}\n`,
         );
   }
-  if (failed === 0 && unreadable > 0) return EXIT.inconclusive;
+  if (failed === 0 && unchecked > 0) return EXIT.inconclusive;
   if (dirs.length > 1 && !options.on("json"))
     io.stdout.write(
       printLines(
@@ -157,7 +160,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 
 function renderVerifyResult(
   shown: string,
-  { checks, firstProblem, notChecked, unreadable }: VerifyResult,
+  { checks, firstProblem, notChecked, unreadable, unconfirmed }: VerifyResult,
   language: Language,
 ): readonly string[] {
   const print = (text: Text): string => messageText(text, language);
@@ -171,8 +174,12 @@ function renderVerifyResult(
         `  ${padColumns(print(ok ? say`ok` : say`FAIL`), mark)}  ${padColumns(print(CHECKS_TEXT[name]), width)}  ${print(detail)}`,
     ),
     ...notChecked.map((what) => concat`  ${say`not checked: ${what}`}`),
-    firstProblem === null ? describeVerified(checks) : say`NOT VERIFIED: ${firstProblem}`,
+    firstProblem === null ? describeVerified(checks) : describeProblem(firstProblem, unconfirmed),
   ].map(print);
+}
+
+function describeProblem(problem: Text, unconfirmed?: true): Text {
+  return unconfirmed === true ? say`could not check: ${problem}` : say`NOT VERIFIED: ${problem}`;
 }
 
 /** Only a key that the reader supplied shows who signed. */

@@ -13,6 +13,8 @@ export const suiteReaders: readonly SuiteReader[] = [
       return verifyExercise(dir, keys, await Promise.all(exerciseRunFolders(dir).map(verifyRun)));
     },
     render: async (...args) => (await import("../evidence/files.ts")).renderExercise(...args),
+    rerenderStored: async (...args) =>
+      (await import("../evidence/files.ts")).rerenderStoredExercise(...args),
     write: async (...args) =>
       (await import("../evidence/files.ts")).writeExercise(...args).record.verdict,
   },

@@ -5,15 +5,14 @@ import { basename, dirname, join } from "node:path";
 import { createError } from "../../../core/errors.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import type { Signer } from "../../../evidence/keys.ts";
+import {
+  changesSealedFile,
+  type Rerendered,
+  readSealedDigests,
+} from "../../../evidence/other-version.ts";
 import { reportPage, writeTranslated } from "../../../evidence/reports.ts";
 import { sealFiles } from "../../../evidence/seal.ts";
-import {
-  BUNDLE_FILE,
-  digestFile,
-  parseSums,
-  SUMS_FILE,
-  SUMS_SIGNATURE_FILE,
-} from "../../../evidence/sums.ts";
+import { BUNDLE_FILE, digestFile, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../../../evidence/sums.ts";
 import { readJournal } from "../../../journal/journal.ts";
 import { foldRun } from "../../../measure/fold/fold.ts";
 import { printRecord } from "../../../measure/fold/print-record.ts";
@@ -21,6 +20,7 @@ import { LANGUAGES } from "../../../text/languages.ts";
 import { ENGLISH, type Language, messageJson, say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
+import { version } from "../../../util/version.ts";
 import type { ExerciseEvents, ExercisePlan, ExerciseResult } from "../core/records/exercise.ts";
 import type { ExerciseRecord } from "../core/records/exercise-record.ts";
 import { EXERCISE_JOURNAL, listExercises, readExercise } from "../journal/exercise-journal.ts";
@@ -146,14 +146,7 @@ export function writeExercise(
   requireUnedited(dir);
   const read = exerciseReader(dir);
   const shown = read(language);
-  const lost = shown.record.drills.find(({ run }) => run !== null && !shown.runs.has(run));
-  // Keep the sealed reports rather than replace them with incomplete ones.
-  if (lost !== undefined && existsSync(join(dir, SUMS_FILE)))
-    throw createError(
-      "RUN_UNKNOWN",
-      say`The journal of run ${lost.run ?? ""} is missing or was changed.`,
-      say`move the run's folder back next to the exercise's folder`,
-    );
+  requireRuns(dir, shown);
   for (const [name, text] of exerciseFiles(dir, language, read))
     writeFileAtomic(join(dir, name), text, 0o644);
   for (const run of shown.runs.keys())
@@ -165,6 +158,35 @@ export function writeExercise(
     ).warnings)
       warn(warning);
   return shown;
+}
+
+/** The version that last added to the exercise. */
+export function findVersion(events: ExerciseEvents): string | null {
+  return events.flatMap(({ data }) => ("version" in data ? [data.version] : [])).at(-1) ?? null;
+}
+
+/** Today's reports of an exercise whose folder another version sealed. Null for any other. */
+export function rerenderStoredExercise(dir: string, language: Language): Rerendered | null {
+  if (findVersion(readExercise(dir).events) === version()) return null;
+  requireUnedited(dir);
+  const read = exerciseReader(dir);
+  const shown = read(language);
+  requireRuns(dir, shown);
+  const files = exerciseFiles(dir, language, read);
+  return changesSealedFile(readSealedDigests(dir), files)
+    ? { files, verdict: shown.record.verdict }
+    : null;
+}
+
+/** Sealed reports must not give way to incomplete ones. */
+function requireRuns(dir: string, { record, runs }: ShownExercise): void {
+  const lost = record.drills.find(({ run }) => run !== null && !runs.has(run));
+  if (lost !== undefined && existsSync(join(dir, SUMS_FILE)))
+    throw createError(
+      "RUN_UNKNOWN",
+      say`The journal of run ${lost.run ?? ""} is missing or was changed.`,
+      say`move the run's folder back next to the exercise's folder`,
+    );
 }
 
 /** Writes the reviewed reports and leaves the sealed files unchanged. */
@@ -197,10 +219,9 @@ function requireUnedited(dir: string): void {
 }
 
 function isAsSealed(dir: string, name: string): boolean {
-  const sums = join(dir, SUMS_FILE);
   return (
-    !existsSync(sums) ||
-    parseSums(readFileSync(sums, "utf8")).digests.get(name) === digestFile(join(dir, name))
+    !existsSync(join(dir, SUMS_FILE)) ||
+    readSealedDigests(dir).get(name) === digestFile(join(dir, name))
   );
 }
 

@@ -5,9 +5,9 @@ import { errorSummary } from "../../../core/errors.ts";
 import type { KnownKey } from "../../../evidence/known-keys.ts";
 import { attestedResult } from "../../../evidence/statement.ts";
 import type { Check, CheckResults } from "../../../evidence/verify/check.ts";
-import { checkFiles, checkRebuilt } from "../../../evidence/verify/files.ts";
+import { checkFiles, checkRebuilt, findDoubt } from "../../../evidence/verify/files.ts";
 import { withLineEnds } from "../../../evidence/verify/folder.ts";
-import { LIMITS, type VerifyResult } from "../../../evidence/verify/result.ts";
+import { concludeChecks, LIMITS, type VerifyResult } from "../../../evidence/verify/result.ts";
 import { checkSignatures } from "../../../evidence/verify/signatures.ts";
 import { exerciseDigest } from "../../../runner/plan/rule.ts";
 import { distinctTexts } from "../../../text/lists.ts";
@@ -17,7 +17,7 @@ import { drillProgress, type ExerciseEvents } from "../core/records/exercise.ts"
 import { readExercise } from "../journal/exercise-journal.ts";
 import type { Runs } from "../measure/fold.ts";
 import { computeDigests } from "../runner/compute-digests.ts";
-import { exerciseFiles, exerciseReader, siblingRunDir } from "./files.ts";
+import { exerciseFiles, exerciseReader, findVersion, siblingRunDir } from "./files.ts";
 import { NOT_REVIEWED, verifyReview } from "./review/verify.ts";
 import { exerciseStatement } from "./statement.ts";
 
@@ -46,10 +46,11 @@ export function verifyExercise(
 ): VerifyResult {
   let run: string | null = null;
   let parts: readonly CheckResults[];
+  let doubt: Text | null = null;
   try {
     const { events } = readExercise(dir);
     run = events[0].data.id;
-    parts = checkExercise(dir, events, keys, verified);
+    ({ parts, doubt } = checkExercise(dir, events, keys, verified));
   } catch (error) {
     // A journal with an intact hash chain can still contain invalid data.
     parts = [
@@ -57,13 +58,15 @@ export function verifyExercise(
     ];
   }
   const checks = parts.flatMap((part) => part.checks);
-  const firstProblem = checks.find(({ ok }) => !ok)?.detail ?? null;
+  const unconfirmed = verified.find((each) => each.unconfirmed === true);
+  if (unconfirmed !== undefined)
+    doubt ??= say`${unconfirmed.run ?? ""}: ${unconfirmed.firstProblem ?? ""}`;
   const notChecked = distinctTexts([
     ...parts.flatMap((part) => part.notChecked),
     say`notes, answers and the scenario (entered by participants)`,
     ...LIMITS,
   ]);
-  return withLineEnds(dir, { run, ok: firstProblem === null, checks, firstProblem, notChecked });
+  return withLineEnds(dir, { run, ...concludeChecks(checks, doubt), notChecked });
 }
 
 function checkExercise(
@@ -71,14 +74,11 @@ function checkExercise(
   events: ExerciseEvents,
   keys: readonly KnownKey[],
   verified: readonly VerifyResult[],
-): readonly CheckResults[] {
+): { readonly parts: readonly CheckResults[]; readonly doubt: Text | null } {
   const read = exerciseReader(dir);
   const { record, runs } = read(ENGLISH);
   const rebuilt = exerciseFiles(dir, ENGLISH, read);
-  const versions = {
-    ran: events.flatMap(({ data }) => ("version" in data ? [data.version] : [])).at(-1) ?? null,
-    now: version(),
-  };
+  const versions = { ran: findVersion(events), now: version() };
   const files = checkFiles(dir, rebuilt, record.state !== "open", versions);
   // Without one of its runs, the exercise folds to a result that it never had.
   const isRunLost = record.drills.some(({ run }) => run !== null && !runs.has(run));
@@ -86,9 +86,20 @@ function checkExercise(
     ? {
         checks: [],
         notChecked: [say`whether exercise.json and the reports match the journals (${RUN_LOST})`],
+        reworded: [],
       }
     : checkRebuilt(dir, rebuilt, versions);
-  return [
+  const signatures = checkSignatures(dir, {
+    keys,
+    finishedAt: Date.parse(record.endedAt),
+    listed: files.listed,
+    statement:
+      versions.ran === versions.now
+        ? (keyId) => exerciseStatement(record, files.listed, keyId)
+        : null,
+    result: isRunLost ? RUN_LOST : attestedResult(record),
+  });
+  const parts: readonly CheckResults[] = [
     {
       checks: [
         {
@@ -108,18 +119,10 @@ function checkExercise(
     },
     files,
     { ...compared, checks: compared.checks.filter(({ name }) => name !== "run.json") },
-    checkSignatures(dir, {
-      keys,
-      finishedAt: Date.parse(record.endedAt),
-      listed: files.listed,
-      statement:
-        versions.ran === versions.now
-          ? (keyId) => exerciseStatement(record, files.listed, keyId)
-          : null,
-      result: isRunLost ? RUN_LOST : attestedResult(record),
-    }),
+    signatures,
     verifyReview(dir, keys),
   ];
+  return { parts, doubt: findDoubt(files, compared, signatures.checks) };
 }
 
 function checkPlan([{ data }]: ExerciseEvents): CheckResults {
@@ -150,7 +153,9 @@ function checkRuns(
     const part = record.run.exercise;
     if (part?.id !== id || part.drill !== drill || exerciseDigest(part) !== digest)
       return say`run ${run} doesn't match this exercise's record of drill ${drill}`;
-    return result.firstProblem && say`${run}: ${result.firstProblem}`;
+    return result.unconfirmed === true
+      ? null
+      : result.firstProblem && say`${run}: ${result.firstProblem}`;
   };
   const runChecks = drillProgress(events).flatMap(({ drill, runs: ids }) =>
     ids.map((run): Check => {

@@ -107,7 +107,10 @@ export const help: CommandHelp = {
     [0, "packed, and all checks passed"],
     [1, "packed, but a run failed verification or was left out"],
     [2, "the period has no runs, or the path already exists"],
-    [3, "the pack could not be written; no partial files remain"],
+    [
+      3,
+      "packed, but another version's reports could not be checked; or the pack could not be written, and no partial files remain",
+    ],
   ],
 };
 
@@ -166,16 +169,21 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     print(
       say`left out the records of ${counted(withheld, "exercise")}, because free text can't be redacted reliably; the individual runs are still included`,
     );
-  for (const { folder, verified } of [...failed, ...unverified])
-    print(say`verification failed: ${folder}: ${verified.firstProblem ?? ""}`);
+  const problems = [...failed, ...unverified];
+  for (const { folder, verified } of problems)
+    print(
+      verified.unconfirmed === true
+        ? say`could not check ${folder}: ${verified.firstProblem ?? ""}`
+        : say`verification failed: ${folder}: ${verified.firstProblem ?? ""}`,
+    );
   for (const { folder, why } of packed.leftOut) print(say`left out: ${folder}: ${why}`);
   if (packed.salts !== null)
     print(
       say`${relative(io.cwd, packed.salts)}: contains the redacted values and their salts; keep this file private`,
     );
-  return failed.length + unverified.length + packed.leftOut.length === 0
-    ? EXIT.passed
-    : EXIT.failed;
+  if (packed.leftOut.length > 0 || problems.some(({ verified }) => verified.unconfirmed !== true))
+    return EXIT.failed;
+  return problems.length === 0 ? EXIT.passed : EXIT.inconclusive;
 }
 
 function resolveOptionalPath(io: Io, path: string | undefined): string | null {

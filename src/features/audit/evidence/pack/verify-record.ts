@@ -31,9 +31,9 @@ export function verifyRecord(
         ]),
     withKeys ? "Signatures were checked." : "Signatures were not checked: no public key was given.",
     ...[...exercises, ...runs].flatMap(
-      ({ folder, verified: { ok, checks, firstProblem, notChecked } }) => [
+      ({ folder, verified: { ok, unconfirmed, checks, firstProblem, notChecked } }) => [
         "",
-        `${folder}: ${ok ? "holds" : `DOES NOT HOLD: ${messageText(firstProblem ?? "")}`}`,
+        `${folder}: ${ok ? "holds" : `${unconfirmed === true ? "could not check" : "DOES NOT HOLD"}: ${messageText(firstProblem ?? "")}`}`,
         ...checks.map(
           (check) => `  ${check.ok ? "ok  " : "FAIL"}  ${check.name}: ${messageText(check.detail)}`,
         ),

@@ -12,9 +12,15 @@ import {
 import { DIGESTS_FILE, derivedFiles } from "../../../../evidence/reports.ts";
 import { parseSums } from "../../../../evidence/sums.ts";
 import type { Check, CheckResults } from "../../../../evidence/verify/check.ts";
-import { checkFiles, checkRebuilt } from "../../../../evidence/verify/files.ts";
+import {
+  checkFiles,
+  checkRebuilt,
+  findDoubt,
+  NOTHING_COMPARED,
+} from "../../../../evidence/verify/files.ts";
 import { checkLedger, redactionCaveats } from "../../../../evidence/verify/ledger.ts";
-import { LIMITS, type VerifyResult } from "../../../../evidence/verify/result.ts";
+import { concludeChecks, LIMITS, type VerifyResult } from "../../../../evidence/verify/result.ts";
+import { checkStoredResult } from "../../../../evidence/verify/stored-result.ts";
 import type { TrustedInputs } from "../../../../evidence/verify/verifier.ts";
 import { counted, type Message, say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
@@ -33,8 +39,7 @@ export function verifyRedacted(dir: string, { keys, ledger }: TrustedInputs): Ve
     now: version(),
   };
   const files = checkFiles(dir, rebuilt, true, versions);
-  const compared: CheckResults =
-    rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
+  const compared = rebuilt === null ? NOTHING_COMPARED : checkRebuilt(dir, rebuilt, versions);
   const attempts = checkLedger(ledger, {
     run: started?.data.run ?? null,
     ledgerHead: started?.data.ledgerHead ?? null,
@@ -49,16 +54,15 @@ export function verifyRedacted(dir: string, { keys, ledger }: TrustedInputs): Ve
     ...files.checks,
     checkOriginal(dir, digests !== null),
     ...journalChecks(journal),
+    ...checkStoredResult(dir, finished?.data, compared),
     ...compared.checks,
     ...attempts.checks,
     ...signature.checks,
   ];
-  const failed = checks.find(({ ok }) => !ok);
   return {
     run: started?.data.run ?? null,
-    ok: failed === undefined,
-    checks,
-    firstProblem: failed?.detail ?? null,
+    // The signature covers the original's files, and none of the copy's.
+    ...concludeChecks(checks, findDoubt(files, compared, [])),
     notChecked: [
       ...redactionCaveats("events.jsonl", journal.redactedLines),
       say`the original run's other files (a redacted copy omits these files and keeps only their digests, in ${ORIGINAL_SUMS})`,
