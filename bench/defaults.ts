@@ -1,8 +1,8 @@
-// A whole run of the shortest v2 playbook, against 0.4.0's leader-crash, which spells everything
-// out.
+// A whole run of the shortest playbook, against the shipped etcd/leader-crash.
+
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { loadavg } from "node:os";
-import { readReleasedPlaybooks } from "../src/app/playbooks/released.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { tempCli } from "../test/e2e/support/cli.ts";
 import { compare, type Group, type Point } from "./compare.ts";
@@ -31,15 +31,18 @@ export const defaultsGroup: Group = {
       if (code !== 0) throw new Error(`the run ended with ${code}: ${stdout}${stderr}`);
       return { ms: monoMs() - startedMs, also: { "load average": loadavg()[0] ?? Number.NaN } };
     };
-    const released = readReleasedPlaybooks("0.4.0").get("leader-crash") ?? "";
+    const shipped = readFileSync(
+      new URL("../playbooks/etcd/leader-crash.yaml", import.meta.url),
+      "utf8",
+    );
     const what = {
       group: "defaults",
       name: "leader crash with v2's defaults",
       ours: "the shortest v2 playbook",
-      peer: "0.4.0's leader-crash",
+      peer: "etcd/leader-crash",
       notes: ["today's runner for both, each on a new cluster"],
     };
-    const [ours, peer] = [() => time(PLAYBOOK), () => time(released)];
+    const [ours, peer] = [() => time(PLAYBOOK), () => time(shipped)];
     return [await compare(what, ROUNDS, ours, peer, progress)];
   },
 };

@@ -11,7 +11,7 @@ const BASELINE_MS = 3000;
 const SUITE = `apiVersion: firedrill.dev/v1
 kind: Suite
 metadata: { name: short, title: Two drills }
-spec: { playbooks: [pod-kill, node-drain] }
+spec: { playbooks: [workloads/pod-loss, workloads/node-drain] }
 `;
 
 export const exerciseGroup: Group = {

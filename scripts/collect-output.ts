@@ -13,7 +13,7 @@ const COMMANDS = [
   "list",
   "explain node-drain",
   "explain pods-ready",
-  "validate leader-crash",
+  "validate etcd/leader-crash",
   "init",
   "status",
   "recover",

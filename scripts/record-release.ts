@@ -113,7 +113,7 @@ async function recordBucket(): Promise<void> {
 async function recordPrediction(): Promise<void> {
   cpSync(packageFile("test/bed/shop.yaml"), join(ROOT, "shop.yaml"));
   await firedrill(`up ${KIND} --config single --deploy shop.yaml`);
-  const drain = "--set node=fixture-lab-worker --set service=none node-drain";
+  const drain = "--set node=fixture-lab-worker --set service=none workloads/node-drain";
   await firedrill(`plan ${KIND} --predict --out predicted-plan.json ${drain}`);
   await firedrill(`run ${KIND} ${SIGNED} --plan predicted-plan.json ${drain}`);
 }

@@ -1,7 +1,7 @@
 // Runs the pairs on real etcd, PostgreSQL, kind and kubeadm. `--only` matches "GROUP PLAYBOOK", or
 // "GROUP WEAKNESS".
 
-import { releasedName } from "../../src/core/playbook-names.ts";
+import { storedName } from "../../src/core/playbook-names.ts";
 import { resourceStack } from "../../src/util/resource-stack.ts";
 import { startPostgres } from "../../test/e2e/support/postgres.ts";
 import { whyNoMachines } from "../../test/ssh/support/lab.ts";
@@ -26,7 +26,7 @@ export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result
     start: () => Promise<Lab>,
   ) {
     const picked = pairs.filter(({ playbook, weakness }) =>
-      [playbook, releasedName(playbook), weakness].some((name) =>
+      [playbook, storedName(playbook), weakness].some((name) =>
         new RegExp(only).test(`${group} ${name}`),
       ),
     );

@@ -44,15 +44,8 @@ export interface ReadContext {
   readonly tag: string;
   /** True during planning, when files written by earlier steps don't exist yet. */
   readonly ahead: boolean;
-  /**
-   * The `workload-ready` probes, whose pods `node: one` prefers. Absent in plans from earlier
-   * versions.
-   */
+  /** The `workload-ready` probes, whose pods `node: one` prefers. */
   readonly watched?: readonly ProbeSpec[];
-  /** Set for plans up to 0.5, whose cuts left a node open to load balancers. */
-  readonly keepsEntrances?: boolean;
-  /** A drain prefers a node with the team's pods. False for plans up to 0.5. */
-  readonly prefersTeam?: boolean;
   /** Names of the playbook's parameters, for advice that suggests `--set`. */
   readonly settable?: readonly string[];
   /** Only in a playbook with two sites. `target` is then the step's own. */

@@ -163,11 +163,6 @@ export interface Plan {
   readonly accept?: readonly Acceptance[];
   /** The digest of its suite's `spec.workloads`, whose requests may hold text that is not to be shown. */
   readonly workloadsDigest?: string;
-  /**
-   * `node: one` prefers nodes with watched pods. Absent in older plans. Not part of the digest,
-   * which covers the picks.
-   */
-  readonly prefersWatched?: true;
   readonly steps: readonly PlannedStep[];
   /**
    * Maximum duration of the run, including its undo. Absent in older plans. Not part of the digest.

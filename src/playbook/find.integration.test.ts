@@ -10,9 +10,9 @@ test("a shipped playbook doesn't replace the user's own when that is unreadable"
   const folder = mkdtempSync(join(tmpdir(), "firedrill-find-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const base = { folder, label: "", shipped: join(import.meta.dirname, "../../playbooks") };
-  expect(await findPlaybooks("leader-crash", base, signal)).toHaveProperty("files");
+  expect(await findPlaybooks("etcd/leader-crash", base, signal)).toHaveProperty("files");
   symlinkSync("playbooks", join(folder, "playbooks"));
-  expect(await findPlaybooks("leader-crash", base, signal)).toHaveProperty(
+  expect(await findPlaybooks("etcd/leader-crash", base, signal)).toHaveProperty(
     "message",
     expect.stringContaining("cannot be read (ELOOP)"),
   );

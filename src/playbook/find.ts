@@ -3,11 +3,9 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { Problem } from "../core/playbook.ts";
-import { currentName, releasedName, storedName } from "../core/playbook-names.ts";
 import { onCode, orUnknown } from "../util/attempt.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
-import { resolveFormerPath } from "./former-paths.ts";
 import { unreadableProblem } from "./problem.ts";
 import { shippedNames, suggestShipped } from "./shipped.ts";
 import { defaultFile, VARIANTS } from "./variants.ts";
@@ -78,8 +76,6 @@ async function searchPlaybooks(
   const stats = isElsewhere ? undefined : await stat(path).catch(ifAbsent);
   signal.throwIfAborted();
   if (stats?.isDirectory() === true) {
-    const moved = await findMoved({ file, path }, base);
-    if (moved !== null) return moved;
     const inside = await globFiles("**/*.{yaml,yml}", path, signal);
     if (inside.length > 0)
       return toListing(
@@ -88,7 +84,7 @@ async function searchPlaybooks(
         ),
       );
   } else if (stats !== undefined) return found([relabelShipped({ file, path }, base)]);
-  const named = (await findByName(name, base)) ?? (await findMoved({ file, path }, base));
+  const named = await findByName(name, base);
   if (named !== null) return named;
   if (stats !== undefined)
     return unreadableProblem(
@@ -138,25 +134,10 @@ async function findByName(name: string, base: Base): Promise<Found | null> {
     const note =
       shipped === null
         ? null
-        : `using your ${file} for "${name}"; the built-in playbook is ${SHIPPED_PREFIX}${currentName(name)}`;
+        : `using your ${file} for "${name}"; the built-in playbook is ${SHIPPED_PREFIX}${name}`;
     return { files: [{ file, path }], note };
   }
-  if (shipped === null) return null;
-  return { ...foundShipped(name, base.shipped), note: await noteUnusedCopy(name, base) };
-}
-
-/** A copy made before a playbook was renamed doesn't override the new name. */
-async function noteUnusedCopy(name: string, base: Base): Promise<string | null> {
-  const former = releasedName(name);
-  if (former === name) return null;
-  const copies = [
-    ...OWN.map(({ folder, ending }) => `${folder}${former}${ending}`),
-    ...[storedName(name), basename(name)].map((each) => `playbooks/${each}.yaml`),
-  ];
-  for (const copy of copies)
-    if ((await orUnknown(stat(resolve(base.folder, copy))))?.isFile() === true)
-      return `using the built-in "${name}"; to use your ${join(base.label, copy)}, give its path`;
-  return null;
+  return shipped === null ? null : foundShipped(name, base.shipped);
 }
 
 async function canEnter(folder: string): Promise<boolean> {
@@ -171,21 +152,6 @@ function foundShipped(name: string, folder: string): Found {
     ...found([shippedFile(defaultFile(name), folder)]),
     ...(files.size > 0 && { variants: { name, files } }),
   };
-}
-
-async function findMoved({ file, path }: PlaybookFile, base: Base): Promise<Found | null> {
-  const former = base.shipped === null ? null : await resolveFormerPath(path, base.shipped);
-  if (former === null) return null;
-  const { root, names, leftOut, isListing } = former;
-  const folder = join(file, relative(path, root));
-  const files = names.map((name) =>
-    relabelShipped({ file: join(folder, `${name}.yaml`), path: join(root, `${name}.yaml`) }, base),
-  );
-  const note =
-    leftOut.length === 0
-      ? null
-      : `"${file}" selects the same playbooks as in Firedrill 0.5; to add those that moved there, name them: ${leftOut.join(" ")}`;
-  return { files, note, isListing };
 }
 
 function found(files: readonly PlaybookFile[]): Found {

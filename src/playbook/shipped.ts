@@ -2,7 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Playbook, Registry } from "../core/playbook.ts";
-import { currentName, releasedName, storedName } from "../core/playbook-names.ts";
+import { storedName } from "../core/playbook-names.ts";
 import { suggestFullName } from "../util/did-you-mean.ts";
 import { defaultFile, VARIANTS } from "./variants.ts";
 
@@ -32,14 +32,14 @@ export async function shippedNames(folder: string): Promise<readonly string[]> {
   return names.toSorted();
 }
 
-/** The one of `names` that a mistyped, partial or former name most likely means. */
+/** The one of `names` that a mistyped, partial or stored name most likely means. */
 export function suggestShipped(typed: string, names: readonly string[]): string | undefined {
-  const spellings = [...names, ...names.map(releasedName), ...VARIANTS.keys()];
-  const near =
-    names.find((name) => name === defaultFile(typed) || storedName(name) === typed) ??
-    names.find((name) => basename(name) === typed) ??
-    suggestFullName(typed, [...new Set(spellings)]);
-  return near === undefined ? undefined : defaultFile(near);
+  const resolve = (spelling: string): string | undefined =>
+    names.find((name) => name === defaultFile(spelling)) ??
+    names.find((name) => storedName(name) === basename(spelling)) ??
+    names.find((name) => basename(name) === spelling);
+  const spellings = new Set([...names, ...names.map(storedName), ...VARIANTS.keys()]);
+  return resolve(typed) ?? resolve(suggestFullName(typed, [...spellings]) ?? "");
 }
 
 /** Reads all shipped playbooks and suites, or only the named ones. */
@@ -53,7 +53,7 @@ export async function readShipped(
     import("./suite.ts"),
   ]);
   const names = (await shippedNames(folder)).filter(
-    (name) => only === undefined || only.map(currentName).includes(name),
+    (name) => only === undefined || only.includes(name),
   );
   return Promise.all(
     names.map(async (name) => {

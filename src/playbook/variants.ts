@@ -1,7 +1,6 @@
 // Shipped playbooks that drill the same failure share one name, and the parameter `variant` picks
 // among them. Each variant is a file with its own limits and metadata.name, so a run of one never
 // counts for another.
-import { currentName } from "../core/playbook-names.ts";
 
 export const VARIANT = "variant";
 
@@ -54,5 +53,5 @@ export const VARIANTS: ReadonlyMap<string, ReadonlyMap<string, string>> = new Ma
 /** The shipped file that a name stands for when no variant is set, without its extension. */
 export function defaultFile(name: string): string {
   const [first] = VARIANTS.get(name)?.values() ?? [];
-  return first ?? currentName(name);
+  return first ?? name;
 }

@@ -51,7 +51,8 @@ import { requireTargetContext } from "./inherited-kubeconfig.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
 import { requireDrill } from "./plan/bind-step.ts";
 import { planDigest } from "./plan/digest.ts";
-import { makeRunPlan } from "./plan/plan.ts";
+import { maskPlan } from "./plan/mask-plan.ts";
+import { makePlan } from "./plan/plan.ts";
 import { checkRule, exerciseDigest } from "./plan/rule.ts";
 import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
@@ -148,7 +149,10 @@ export async function prepareRun(
   // couldn't list nodes.
   guard(await checkEachRequires(options, view, facts, signal));
   await requireTargetContext(options);
-  const plan = withCommands(await makeRunPlan(options, target, signal), options);
+  const plan = withCommands(
+    maskPlan(await makePlan(options.playbook, options.registry, target, options.seed, signal)),
+    options,
+  );
   const digest = planDigest(plan);
   const { longestMs = playbook.guards.maxDurationMs } = plan;
   const { approval = null } = options;

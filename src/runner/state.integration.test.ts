@@ -1,12 +1,11 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { needsPrograms } from "../../test/support/needs.ts";
 import { FiredrillError } from "../core/errors.ts";
-import { withFileLock } from "../journal/file-lock.ts";
 import { bootId, processStartTime } from "../util/process-identity.ts";
 import {
   type ActiveRun,
@@ -71,16 +70,10 @@ test(
   },
 );
 
-test("a 0.2 runner counts as alive without a kernel lock", () => {
+test("a visible runner counts as alive without a kernel lock", () => {
   lockAsReleased(me);
   expect(isRunnerAlive(home, runOf(me))).toBe(true);
   expect(() => lockCluster(home, fingerprint, { ...me, run: "run-2" })).toThrow('run "run-1"');
-});
-
-test("an empty file lock, left by a process killed as it took it, is taken over", () => {
-  writeFileSync(join(home, "ledger.lock"), "");
-  expect(withFileLock(join(home, "ledger.lock"), () => "done")).toBe("done");
-  expect(readdirSync(home)).toEqual([]);
 });
 
 test("a cluster has one run at a time, and the refusal names the holder", () => {

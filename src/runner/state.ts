@@ -87,10 +87,7 @@ export function isRunnerAlive(home: string, run: ActiveRun): boolean {
   );
 }
 
-/**
- * Whether the process is among the pids that we see. Runners of 0.1 and 0.2 hold no kernel lock, so
- * this is their only sign of life.
- */
+/** Whether the process is among the pids that we see. */
 export function isVisible(holder: Holder): boolean {
   const boot = bootId();
   const mayBeThisBoot = holder.bootId === boot || [holder.bootId, boot].includes(UNKNOWN_BOOT);
@@ -219,7 +216,7 @@ function takeLockIfSupported(file: string): Disposable | null {
   }
 }
 
-/** `file` names the holder, and keeps 0.1 and 0.2 out. */
+/** `file` names the holder. */
 function lockFiles(
   home: string,
   fingerprint: string,

@@ -50,7 +50,7 @@ describe("a control plane and a worker", needs((await whyNoKind()) ?? whyNoProbe
   afterAll(() => lab?.[Symbol.asyncDispose]());
 
   test("a probing pod sees a Service fail without DNS, and come back", async () => {
-    const ended = await run("cluster:api", "coredns-outage", "service=store/web", "hold=20s");
+    const ended = await run("cluster:api", "workloads/dns-outage", "service=store/web", "hold=20s");
     expectPassed(lab.cli, ended);
     const [store] = lab.cli.record().customers ?? [];
     expect(store?.outages[0]?.summary, ended.stdout).toContain("of requests to store/web failed");
@@ -61,7 +61,16 @@ describe("a control plane and a worker", needs((await whyNoKind()) ?? whyNoProbe
   test("two runs in one process each kill a pod, which is replaced", async () => {
     const pods = (): string => admin("-n", "demo", "get", "pods", "-l", "app=web", "-o", "name");
     const before = pods();
-    await succeed("run", "-t", "cluster:api", "--repeat", "2", "--set", "service=none", "pod-kill");
+    await succeed(
+      "run",
+      "-t",
+      "cluster:api",
+      "--repeat",
+      "2",
+      "--set",
+      "service=none",
+      "workloads/pod-loss",
+    );
     expect(pods()).not.toBe(before);
     expect(admin("-n", "demo", "get", "deployment/web")).toContain("6/6");
   });
@@ -72,7 +81,10 @@ describe("a control plane and a worker", needs((await whyNoKind()) ?? whyNoProbe
     expect(nodesInUse()).toContain(worker);
     // The pods need somewhere to go.
     admin("taint", "node", `${lab.name}-control-plane`, "node-role.kubernetes.io/control-plane-");
-    expectPassed(lab.cli, await run(lab.target, "node-drain", `node=${worker}`, "service=none"));
+    expectPassed(
+      lab.cli,
+      await run(lab.target, "workloads/node-drain", `node=${worker}`, "service=none"),
+    );
     expect(nodesInUse()).not.toContain(worker);
     expect(admin("get", "nodes")).not.toContain("SchedulingDisabled");
   });

@@ -45,7 +45,7 @@ test("the package exports five functions", () => {
 
 test("bad playbooks and options are refused with their place", async () => {
   cli.file("bad.yaml", FLAG.replace("drill: command", "drill: comand"));
-  expect((await api.validate(["leader-crash", "bad.yaml"], here)).files).toHaveLength(2);
+  expect((await api.validate(["etcd/leader-crash", "bad.yaml"], here)).files).toHaveLength(2);
   expect(await api.validate("bad.yaml", here)).toMatchObject({
     ok: false,
     problems: [{ code: "unknown-drill", line: 11 }],

@@ -44,7 +44,7 @@ afterAll(() => cli[Symbol.asyncDispose]());
 test("other terminals answer a blind run, and one of two simultaneous answers counts", async () => {
   const reader = createReader(cli);
   const { shell } = reader;
-  expect(await shell("firedrill run --blind leader-crash", { code: 2 })).toContain(
+  expect(await shell("firedrill run --blind etcd/leader-crash", { code: 2 })).toContain(
     "--blind needs a playbook with a manual runbook",
   );
   const { child, output, ended } = cli.start(["run", "--blind", "--target", "local:lab", playbook]);
@@ -77,7 +77,7 @@ test("other terminals answer a blind run, and one of two simultaneous answers co
 test("a blind exercise prompts at its terminal, and a stop keeps the next drill hidden", async () => {
   const plan = join(cli.dir, "plan.json");
   const suite =
-    "apiVersion: firedrill.dev/v1\nkind: Suite\nmetadata: { name: evening, title: Evening }\nspec: { playbooks: [walrus.yaml, leader-crash] }";
+    "apiVersion: firedrill.dev/v1\nkind: Suite\nmetadata: { name: evening, title: Evening }\nspec: { playbooks: [walrus.yaml, etcd/leader-crash] }";
   expect(
     await cli.run(["plan", "--target", "local:lab", "--out", plan, cli.file("suite.yaml", suite)]),
   ).toMatchObject({ code: 0 });

@@ -14,7 +14,7 @@ test("serviceRestored is when an independent prober is served again", async () =
   expect(up.code, up.stderr).toBe(0);
   await using prober = startProber(JSON.parse(up.stdout) as ProberTarget);
   const flags = ["--target", "local:lab", "--set", "hold=15s"];
-  expectPassed(cli, await cli.run(["run", ...flags, "etcd-quorum-loss"]));
+  expectPassed(cli, await cli.run(["run", ...flags, "etcd/quorum-loss"]));
   const { run, steps } = cli.record();
   const step = steps.find(({ drill }) => drill === "etcd-quorum-loss");
   const restored = step?.recoveries.find(({ kind }) => kind === "serviceRestored");

@@ -123,7 +123,9 @@ describe("the guides", needs(missing), () => {
     expect(desk.read("firedrill.config.yaml")).toContain("context: shop");
     await desk.runBlock("docs/guides/rbac.md", "> roles.yaml");
     await desk.runBlock("docs/guides/rbac.md", "target add drills");
-    await desk.shell("firedrill plan --target cluster:drills pod-kill --set namespace=front");
+    await desk.shell(
+      "firedrill plan --target cluster:drills workloads/pod-loss --set namespace=front",
+    );
     expect(await desk.shell("kubectl --context staging-drills get secrets", { code: 1 })).toContain(
       "serviceaccount:firedrill:runner",
     );
@@ -241,7 +243,7 @@ describe("the guides", needs(missing), () => {
       values: { "/var/backups/etcd": "etcd.db" },
     });
     // The page skips a third drill, and adopts a finding, which takes a missed limit.
-    await desk.shell("firedrill init --from coredns-outage");
+    await desk.shell("firedrill init --from workloads/dns-outage");
     const first =
       "    - { playbook: ../playbooks/coredns-outage.yaml, set: { hold: 10s, rto: 3s } }\n";
     desk.cli.file(

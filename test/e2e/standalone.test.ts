@@ -49,7 +49,7 @@ test("a production target needs a plan, and recover undoes a killed run from ano
   const target = ["--target", "standalone:orders"];
   expect((await run("run", "failover.yaml")).code).toBe(2);
   expect((await run("run", ...target, "failover.yaml")).code).toBe(5);
-  expect((await run("run", ...target, "leader-crash")).code).toBe(5);
+  expect((await run("run", ...target, "etcd/leader-crash")).code).toBe(5);
   expect((await run("run", "--target", "cluster:orders", "failover.yaml")).stderr).toContain(
     "--target standalone:orders",
   );

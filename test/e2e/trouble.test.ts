@@ -200,7 +200,7 @@ globalThis.Date = class extends Real {
 };
 `,
   );
-  const started = cli.start(["run", "--set", "hold=3s", "etcd-quorum-loss"], {
+  const started = cli.start(["run", "--set", "hold=3s", "etcd/quorum-loss"], {
     env: { NODE_OPTIONS: `--import=${shim}` },
   });
   await cli.untilEvent((event) => event.type === "step.injected");

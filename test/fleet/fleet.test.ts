@@ -68,7 +68,7 @@ describe("a fleet", needs(whyNoFleet), () => {
         // The pod has no sandbox: it may create no namespaces, and has one user.
         settings: { beta: { backup: { from: await pushSnapshot(lab, "fleet-b"), maxAge: "1d" } } },
       },
-      playbooks: { run: ["pod-kill"] },
+      playbooks: { run: ["workloads/pod-loss"] },
       waves: [["alpha"]],
       parallelism: 2,
       signingKey: { secret: "key" },
@@ -137,7 +137,7 @@ describe("a fleet", needs(whyNoFleet), () => {
   test("after a pod is killed mid-fault, the next one undoes it, closes its report and retries once", async () => {
     await using lab = await fleetLab(clusterSecret("alpha", await kindKubeconfig("fleet-a")));
     await lab.install({
-      playbooks: { run: ["coredns-outage"], set: { hold: "20s" } },
+      playbooks: { run: ["workloads/dns-outage"], set: { hold: "20s" } },
       clusters: { defaults: await prepareAutoUndo(lab, "fleet-a") },
     });
     // A failed attempt at this test may still be undoing its fault.

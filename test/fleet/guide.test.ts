@@ -89,7 +89,7 @@ test(
     );
 
     await reader.shell(
-      "firedrill rbac pod-kill --service-account firedrill/runner | kubectl --kubeconfig admin apply -f -",
+      "firedrill rbac workloads/pod-loss --service-account firedrill/runner | kubectl --kubeconfig admin apply -f -",
     );
     const refused = await reader.runLine("docs/guides/fleet.md", "helm test", { code: 1 });
     expect(refused).toMatch(/✗ shop \(staging\): workloads\/dns-outage: .*deployments/);

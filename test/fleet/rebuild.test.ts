@@ -63,7 +63,7 @@ test("a fleet's pod rebuilds a cluster on spare machines", needs(whyNoFleet), as
   await lab.install({
     image: { tag: `${IMAGE.split(":").at(-1)}-kube` },
     clusters: { settings: { alpha: { backup } } },
-    playbooks: { run: ["pod-kill"] },
+    playbooks: { run: ["workloads/pod-loss"] },
   });
   await lab.start();
   await lab.ended();

@@ -173,7 +173,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
   test(`pods deleted, their node drained and the API killed at random moments leave nothing open (FIREDRILL_SEED=${seed})`, async () => {
     await using lab = await fleetLab(...(await bothClusterSecrets()));
     await lab.install({
-      playbooks: { run: ["coredns-outage", "pod-kill"], set: { hold: "15s" } },
+      playbooks: { run: ["workloads/dns-outage", "workloads/pod-loss"], set: { hold: "15s" } },
       clusters: { defaults: await prepareAutoUndo(lab, "fleet-a", "fleet-b") },
       parallelism: 2,
     });
@@ -229,7 +229,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
       playbooks({ "hang.yaml": HANG }),
     );
     const values = {
-      playbooks: { run: ["pod-kill"], configMap: "drills" },
+      playbooks: { run: ["workloads/pod-loss"], configMap: "drills" },
       clusters: { settings: { alpha: { playbooks: ["hang.yaml"] } } },
       deadlines: { clusterMinutes: 1 },
       overdueAfter: { drill: "1s" },

@@ -17,7 +17,12 @@ describe("the customers' view", needs(whyNoCluster ?? whyNoProbeImage()), () => 
   let lab: Awaited<ReturnType<typeof startPodLab>>;
   beforeAll(async () => {
     applyIn("store", ...webService("web", 2));
-    lab = await startPodLab(["coredns-outage", "pod-kill", "--set", "pod-kill.namespace=store"]);
+    lab = await startPodLab([
+      "workloads/dns-outage",
+      "workloads/pod-loss",
+      "--set",
+      "pod-kill.namespace=store",
+    ]);
     loadProbeImage(lab.workers);
     admin("-n", "store", "rollout", "status", "deployment/web", "--timeout=180s");
   });
@@ -48,7 +53,7 @@ describe("the customers' view", needs(whyNoCluster ?? whyNoProbeImage()), () => 
       "--no-ssh",
     ]);
     const { code, stdout } = await lab.cli.run(
-      args("coredns-outage", "service=store/web", "hold=12s").with(2, "cluster:api"),
+      args("workloads/dns-outage", "service=store/web", "hold=12s").with(2, "cluster:api"),
     );
     expect(code, stdout).toBe(0);
     const { customers = [], objectives } = lab.cli.record();
@@ -62,20 +67,22 @@ describe("the customers' view", needs(whyNoCluster ?? whyNoProbeImage()), () => 
 
   test("an image that can't be pulled refuses the run, and the report notes when no request was sent", async () => {
     const refused = await lab.cli.run(
-      args("pod-kill", "namespace=store", "probeImage=localhost:1/none"),
+      args("workloads/pod-loss", "namespace=store", "probeImage=localhost:1/none"),
     );
     expect(refused.stdout.replaceAll(/\s+/g, " ")).toContain(
       'the probing pod can\'t run "localhost:1/none"',
     );
     expect(eventsOfType(lab.cli.newestRun(), "step.intent")).toEqual([]);
-    const { code, stdout } = await lab.cli.run(args("pod-kill", "namespace=store", "service=none"));
+    const { code, stdout } = await lab.cli.run(
+      args("workloads/pod-loss", "namespace=store", "service=none"),
+    );
     expect(code, stdout).toBe(0);
     expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/no request was sent to your application/i);
   });
 
   test("after kill -9, recover removes the probing pod", async () => {
     const after = lab.cli.newestRun();
-    const run = lab.cli.start(args("pod-kill", "namespace=store"));
+    const run = lab.cli.start(args("workloads/pod-loss", "namespace=store"));
     await lab.cli.untilEvent(({ type }) => type === "probe.placed", {
       after,
       runner: run.child,

@@ -1,7 +1,6 @@
 // A cut that stands in for a node's loss takes it out of load balancers. Any other cut warns.
 import { expect, test } from "vitest";
 import type { Service } from "../../src/core/kube/objects.ts";
-import { planDigestV1 } from "../../src/runner/plan/digest-v1.ts";
 import { drill, listEvents } from "./drill.ts";
 import type { Scenario, Stage } from "./simulate.ts";
 
@@ -34,19 +33,7 @@ test.each([
   expect(readCut(run)).toEqual({ closes, warns: !closes });
 });
 
-test("a lost worker's entrances are closed, except under a plan of 0.5, which warns", async () => {
-  const runWith = (approvedPlan: string | null) =>
-    drill("managed/worker-partition", {
-      prepare,
-      before: ({ target }) => ({
-        approvedPlan,
-        target: { ...target, describe: (op) => ("closesEntrances" in op ? "closes" : op.op) },
-      }),
-    });
-  const run = await runWith(null);
+test("a lost worker's entrances are closed", async () => {
+  const run = await drill("managed/worker-partition", { prepare });
   expect(readCut(run)).toEqual({ closes: true, warns: false });
-
-  const plan = JSON.stringify(listEvents(run, "plan.resolved")[0]?.plan);
-  const old = await runWith(planDigestV1(JSON.parse(plan.replace('"closes"', '"network.cut"'))));
-  expect([old.outcome, readCut(old)]).toEqual(["passed", { closes: false, warns: true }]);
 });

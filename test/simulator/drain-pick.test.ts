@@ -3,8 +3,7 @@ import { expect, test } from "vitest";
 import type { Pod, Service } from "../../src/core/kube/objects.ts";
 import { proposeMovingData } from "../../src/measure/reach.ts";
 import { planDigest } from "../../src/runner/plan/digest.ts";
-import { asV1 } from "../../src/runner/plan/digest-v1.ts";
-import { makePlan, makeRunPlan } from "../../src/runner/plan/plan.ts";
+import { makePlan } from "../../src/runner/plan/plan.ts";
 import { pod } from "../support/fake-components.ts";
 import { memoryTarget } from "../support/memory-target.ts";
 import { printedRun } from "../support/printed-run.ts";
@@ -27,15 +26,10 @@ function lopsidedTarget(volumes: NonNullable<NonNullable<Pod["spec"]>["volumes"]
   return target;
 }
 
-test("a drain prefers the team's pods, and a plan of 0.5 keeps its pick", async () => {
+test("a drain prefers the team's pods", async () => {
   const [playbook, target] = [await loadShipped("workloads/node-drain"), lopsidedTarget()];
-  const plan = (approvedPlan: string | null) =>
-    makeRunPlan({ playbook, registry, seed: 1, approvedPlan }, target, NEVER);
-  const fresh = await plan(null);
-  expect(fresh.steps[0]?.nodesDown).toEqual(["w-2"]);
-  const saved = asV1(await makePlan(playbook, registry, target, 1, NEVER, true, true));
-  const again = await plan(planDigest(saved));
-  expect([again.digestVersion, again.steps[0]?.nodesDown]).toEqual([undefined, ["w-1"]]);
+  const { steps } = await makePlan(playbook, registry, target, 1, NEVER);
+  expect(steps[0]?.nodesDown).toEqual(["w-2"]);
 });
 
 test("a refusal for an emptyDir names a --set that works", async () => {

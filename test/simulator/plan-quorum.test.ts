@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../src/core/plan.ts";
 import { renderApprovable, renderStep } from "../../src/report/plan-text.ts";
-import { asV1 } from "../../src/runner/plan/digest-v1.ts";
 import { at, drill, listEvents } from "./drill.ts";
 import { ownPlaybook } from "./results.ts";
 
@@ -50,10 +49,9 @@ test.each([
   expect(planned.isAllowed).toBe(!claims.includes("LOST"));
 });
 
-test("the digest of a plan up to 0.5 keeps the words that it covered", async () => {
+test("a step's blast radius counts the other faults that are in", async () => {
   const { plan: live } = await plan(overlap(FIRST, SECOND));
-  expect([live, asV1(live)].map(({ steps }) => steps[1]?.blastRadius)).toEqual([
+  expect(live.steps[1]?.blastRadius).toBe(
     "1 of 3 voting members down, 1 more already out of service, 1 left, quorum (2) LOST",
-    "1 of 3 voting members down, 2 left, quorum (2) kept",
-  ]);
+  );
 });

@@ -20,7 +20,7 @@ test.each([
 ])(
   "--set service=%s reaches the right parameter of a DNS playbook",
   async (service, parameters) => {
-    expect(await load({ service }, "coredns-outage", "pod-kill")).toMatchObject([
+    expect(await load({ service }, "workloads/dns-outage", "workloads/pod-loss")).toMatchObject([
       { parameters },
       { parameters: { service: { value: service } } },
     ]);

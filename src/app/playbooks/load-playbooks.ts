@@ -46,12 +46,8 @@ export async function readNamedPlaybooks(
       say`the plan covers one playbook, but this command adds another`,
       say`run it without --plan, on a disposable cluster`,
     );
-  const read =
-    saved === undefined
-      ? current
-      : (await import("./released.ts")).restorePlannedText(current, saved.playbook.sha256, io.cwd);
-  for (const note of read.notes) emit(io, { type: "note", text: note });
-  return read;
+  for (const note of current.notes) emit(io, { type: "note", text: note });
+  return current;
 }
 
 export interface LoadedPlaybook extends Playbook {

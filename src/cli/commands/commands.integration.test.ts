@@ -115,8 +115,8 @@ test("bundled playbooks resolve by name from any folder, and their names do not 
     readonly file: string;
   }[];
   const files = {
-    "leader-crash": "firedrill/playbooks/etcd/leader-crash.yaml",
-    "nodes/node-lost": "firedrill/playbooks/nodes/node-freeze.yaml",
+    "etcd/leader-crash": "firedrill/playbooks/etcd/leader-crash.yaml",
+    "nodes/node-freeze": "firedrill/playbooks/nodes/node-freeze.yaml",
   };
   for (const [name, file] of Object.entries(files)) {
     expect(rows).toContainEqual(expect.objectContaining({ name, file }));
@@ -149,27 +149,29 @@ test("a typo or a path from another checkout gets the right name as a suggestion
 });
 
 test("a user's playbook shadows a bundled one with a note, and the bundled one stays available", async () => {
-  for (const file of ["playbooks/leader-crash.yml", "leader-crash.yaml"]) {
+  for (const file of ["playbooks/etcd/leader-crash.yml", "etcd/leader-crash.yaml"]) {
     write(file, GOOD);
-    const ran = await run(validate, ["leader-crash"]);
+    const ran = await run(validate, ["etcd/leader-crash"]);
     expect(ran.out).toBe(`ok  ${file}\n1 playbook, no problems\n`);
     expect(ran.err).toBe(
-      `note: using your ${file} for "leader-crash"; the built-in playbook is firedrill/playbooks/etcd/leader-crash\n`,
+      `note: using your ${file} for "etcd/leader-crash"; the built-in playbook is firedrill/playbooks/etcd/leader-crash\n`,
     );
   }
-  expect(await run(validate, ["firedrill/playbooks/leader-crash"])).toMatchObject({
+  expect(await run(validate, ["firedrill/playbooks/etcd/leader-crash"])).toMatchObject({
     out: "ok  firedrill/playbooks/etcd/leader-crash.yaml\n1 playbook, no problems\n",
     err: expect.stringMatching(EXAMPLE_VALUES) as string,
   });
   // A folder without playbooks does not shadow the name.
-  mkdirSync(join(cwd, "demo"));
-  expect((await run(validate, ["demo"])).out).toContain("ok  firedrill/playbooks/etcd/demo.yaml\n");
+  mkdirSync(join(cwd, "etcd/demo"));
+  expect((await run(validate, ["etcd/demo"])).out).toContain(
+    "ok  firedrill/playbooks/etcd/demo.yaml\n",
+  );
 });
 
 test("a suite can mix bundled and custom playbooks", async () => {
   write("mine/a.yaml", GOOD);
   const suite =
-    "apiVersion: firedrill.dev/v1\nkind: Suite\nmetadata: { name: s, title: S }\nspec: { playbooks: [a, leader-crash] }\n";
+    "apiVersion: firedrill.dev/v1\nkind: Suite\nmetadata: { name: s, title: S }\nspec: { playbooks: [a, etcd/leader-crash] }\n";
   write("mine/suite.yaml", suite);
   expect((await run(validate, ["mine/suite.yaml"])).out).toBe(
     "ok  mine/a.yaml\nok  firedrill/playbooks/etcd/leader-crash.yaml\n2 playbooks, no problems\n",
@@ -347,14 +349,14 @@ test("init prompts for the source on a terminal and accepts an empty answer", as
 });
 
 test("init --from writes a valid copy of a bundled playbook", async () => {
-  expect((await run(init, ["--from", "nodes/node-lost"])).out).toContain(
-    "firedrill run playbooks/node-lost.yaml\n",
+  expect((await run(init, ["--from", "nodes/node-freeze"])).out).toContain(
+    "firedrill run playbooks/nodes/node-freeze.yaml\n",
   );
-  expect(readFileSync(join(cwd, "playbooks/node-lost.yaml"), "utf8")).toMatch(
-    /^# yaml-language-server: \$schema=\.\/playbook\.schema\.json\n/,
+  expect(readFileSync(join(cwd, "playbooks/nodes/node-freeze.yaml"), "utf8")).toMatch(
+    /^# yaml-language-server: \$schema=\.\.\/playbook\.schema\.json\n/,
   );
   expect((await run(validate, [])).out).toBe(
-    "ok  playbooks/node-lost.yaml\n1 playbook, no problems\n",
+    "ok  playbooks/nodes/node-freeze.yaml\n1 playbook, no problems\n",
   );
   expect(await run(init, ["--from", "node-lost"])).toMatchObject({
     code: "USAGE",

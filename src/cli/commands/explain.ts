@@ -7,7 +7,7 @@ import { loadRegistry } from "../../app/registry.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
-import { currentName, storedName } from "../../core/playbook-names.ts";
+import { storedName } from "../../core/playbook-names.ts";
 import { experimentalNotice, playbookStability } from "../../core/stability.ts";
 import { needsOldRelease, runsTeamCommands } from "../../core/target/playbook-needs.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
@@ -108,8 +108,7 @@ async function explainPlaybooks(
     ];
   }
   const meant = names.filter(
-    (name) =>
-      name === currentName(subject) || storedName(name) === subject || basename(name) === subject,
+    (name) => name === subject || storedName(name) === subject || basename(name) === subject,
   );
   if (meant.length === 0) return [];
   const shipped = await readShipped(SHIPPED_PLAYBOOKS, registry, meant);

@@ -8,7 +8,6 @@ import { loadRegistry } from "../../app/registry.ts";
 import type { TargetChoice } from "../../app/target/use-target.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
-import { releasedName } from "../../core/playbook-names.ts";
 import { playbookStability } from "../../core/stability.ts";
 import { featureCommandParts } from "../../features/joined/command-parts.ts";
 import { readShipped, SUPERSEDED } from "../../playbook/shipped.ts";
@@ -33,7 +32,6 @@ export const help: CommandHelp = {
     "A playbook fits a target that has the access, size and environment it needs. `firedrill " +
     "plan` also checks permissions, workloads and backups.\n\n" +
     "In a pipe or with --json, a plain `list` prints only playbooks/ if that folder exists. " +
-    "There, --all keeps the names that playbooks had in 0.5, which still work. " +
     "To list a folder called drills, write ./drills.",
   options: [
     { flag: "all", description: "every playbook and suite, with title and cadence" },
@@ -61,9 +59,6 @@ export const help: CommandHelp = {
     [2, "no such folder or target"],
   ],
 };
-
-/** Listed first for scripts. */
-const STARTERS: ReadonlySet<string> = new Set(["etcd/demo", "etcd/leader-crash"]);
 
 const JSON_ONLY: ReadonlySet<string> = new Set(["file", "displayName", "stability"]);
 
@@ -136,8 +131,7 @@ async function playbookSections(
     (isForPerson(options, io) && folder === undefined);
   const fit = wantsFit ? await checkFit(io, choice, registry) : null;
   const own = await realpath(resolve(io.cwd, "playbooks")).catch(ifMissing(null));
-  // Scripts written for 0.3 may run whatever a plain `list` prints, so it must not gain shipped
-  // playbooks.
+  // A script may run whatever a plain `list` prints, so it gets only the user's playbooks.
   const isScript = own !== null && !wantsFit && !options.on("all") && !options.on("questions");
   if (folder !== undefined || isScript) {
     const rows = await playbookRows(folder ?? "playbooks", io, registry, fit);
@@ -149,7 +143,7 @@ async function playbookSections(
   const yours = rows === null ? [] : [{ heading: "Yours:", ...section(rows, io) }];
   if (options.on("all") || (options.on("json") && !options.on("questions"))) {
     const all = await shippedRows(registry, isCheckout ? "playbooks/" : SHIPPED_PREFIX, fit);
-    const shown = isForPerson(options, io) ? rowsForPeople(all) : rowsForScripts(all);
+    const shown = isForPerson(options, io) ? rowsForPeople(all) : all;
     return [...yours, { heading: "With Firedrill:", ...section(shown, io) }];
   }
   const questions = questionRows(
@@ -210,6 +204,7 @@ async function shippedRows(
   const all = await readShipped(SHIPPED_PLAYBOOKS, registry);
   return all.map(({ name, cadence, title, playbook }) => ({
     name,
+    displayName: name,
     file: `${folder}${name}.yaml`,
     cadence,
     title,
@@ -224,15 +219,6 @@ function rowsForPeople(rows: readonly ShippedRow[]): readonly Row[] {
     .map((row) =>
       row.stability === "experimental" ? { ...row, title: `${row.title} (experimental)` } : row,
     );
-}
-
-/** Scripts pick playbooks by name, so they get every row, with its released name and order. */
-function rowsForScripts(rows: readonly ShippedRow[]): readonly Row[] {
-  const rank = (name: string): number =>
-    STARTERS.has(name) ? 0 : releasedName(name).split("/").length;
-  return rows
-    .map((row) => ({ ...row, name: releasedName(row.name), displayName: row.name }))
-    .toSorted((a, b) => rank(a.displayName) - rank(b.displayName) || (a.name < b.name ? -1 : 1));
 }
 
 /** Column headers appear only on a terminal, because scripts parse these lines. */

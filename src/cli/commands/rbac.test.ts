@@ -15,7 +15,7 @@ interface Rule {
 }
 
 test("rbac prints roles with the reason for each rule, and the same objects as JSON", async () => {
-  const { code, out } = await run("pod-kill", "--service-account", "drills/runner");
+  const { code, out } = await run("workloads/pod-loss", "--service-account", "drills/runner");
   expect(code).toBe(0);
   const objects = parseAllDocuments(out).map(
     (document) => document.toJS() as { kind: string; metadata: object; rules?: readonly Rule[] },
@@ -40,7 +40,7 @@ test("rbac prints roles with the reason for each rule, and the same objects as J
     "*",
   );
   const json = JSON.parse(
-    (await run("pod-kill", "--service-account", "drills/runner", "--json")).out,
+    (await run("workloads/pod-loss", "--service-account", "drills/runner", "--json")).out,
   ) as { objects: unknown };
   expect(json.objects).toEqual(objects);
 });
@@ -60,7 +60,11 @@ test("the role for check is read-only, and a backup in a PVC needs only its name
   expect(checked.flatMap(({ resources = [] }) => resources)).toEqual(
     expect.arrayContaining(["services", "apiservices", "nodes/proxy"]),
   );
-  const backup = await printedRules("backup-rehearsal", "--set", "backup=pvc://backups/etcd/daily");
+  const backup = await printedRules(
+    "etcd/backup-rehearsal",
+    "--set",
+    "backup=pvc://backups/etcd/daily",
+  );
   expect(backup.map(({ resources }) => resources)).toEqual([
     ["persistentvolumeclaims"],
     ["pods"],
@@ -70,7 +74,7 @@ test("the role for check is read-only, and a backup in a PVC needs only its name
 });
 
 test("the client probe may run pods only in its own namespace", async () => {
-  const rules = await printedRules("pod-kill");
+  const rules = await printedRules("workloads/pod-loss");
   const writes = rules.filter(
     ({ resources, verbs }) =>
       resources?.some((each) => each.startsWith("pods")) && verbs.includes("create"),
@@ -79,13 +83,20 @@ test("the client probe may run pods only in its own namespace", async () => {
     { namespace: "firedrill-probes" },
     { namespace: "firedrill-probes" },
   ]);
-  expect(JSON.stringify(await printedRules("pod-kill", "--set", "service=none"))).not.toContain(
-    "firedrill-probes",
-  );
+  expect(
+    JSON.stringify(await printedRules("workloads/pod-loss", "--set", "service=none")),
+  ).not.toContain("firedrill-probes");
 });
 
 test("two playbooks share rules, and names are escaped in YAML", async () => {
-  const { out } = await run("pod-kill", "coredns-outage", "--name", "a: [b", "--user", 'x"y');
+  const { out } = await run(
+    "workloads/pod-loss",
+    "workloads/dns-outage",
+    "--name",
+    "a: [b",
+    "--user",
+    'x"y',
+  );
   const [, role, binding] = parseAllDocuments(out).map((document) => document.toJS() as object);
   expect(role).toMatchObject({ kind: "ClusterRole", metadata: { name: "a: [b" } });
   expect(binding).toMatchObject({ subjects: [{ kind: "User", name: 'x"y' }] });
@@ -93,23 +104,27 @@ test("two playbooks share rules, and names are escaped in YAML", async () => {
 });
 
 test("--sudoers warns about the root shell, and prints a rule only if nodes are accessed", async () => {
-  expect((await run("leader-crash", "--sudoers", "ops")).out).toMatch(
+  expect((await run("etcd/leader-crash", "--sudoers", "ops")).out).toMatch(
     /grants full root access[^]*etcd-member-crash[^]*\nops ALL=\(root\) NOPASSWD: \/bin\/sh ""\n$/,
   );
-  expect((await run("pod-kill", "--sudoers", "ops")).out).not.toContain("NOPASSWD");
+  expect((await run("workloads/pod-loss", "--sudoers", "ops")).out).not.toContain("NOPASSWD");
   for (const bad of ["ops ALL=(ALL) ALL", "a\nb", ""])
-    expect(await run("leader-crash", "--sudoers", bad)).toMatchObject({ code: "USAGE" });
+    expect(await run("etcd/leader-crash", "--sudoers", bad)).toMatchObject({ code: "USAGE" });
 });
 
 test("rbac rejects an invalid service account and two subjects at once", async () => {
   for (const bad of ["runner", "a/b/c", "Drills/runner"])
-    expect(await run("pod-kill", "--service-account", bad)).toMatchObject({ code: "USAGE" });
-  expect(await run("pod-kill", "--user", "a", "--group", "b")).toMatchObject({ code: "USAGE" });
+    expect(await run("workloads/pod-loss", "--service-account", bad)).toMatchObject({
+      code: "USAGE",
+    });
+  expect(await run("workloads/pod-loss", "--user", "a", "--group", "b")).toMatchObject({
+    code: "USAGE",
+  });
   expect(await run()).toMatchObject({ code: "USAGE" });
 });
 
 test.each([
-  ["api-overload", "impersonate"],
+  ["kubernetes/api-overload", "impersonate"],
   ["data/gitops-rebuild", "escalate"],
 ])("every rule for %s has its verbs, such as %s", async (playbook, verb) => {
   const verbs = (await printedRules(playbook)).map((rule) => rule.verbs);
@@ -120,7 +135,7 @@ test.each([
 });
 
 test("a drill that could silence a node may list the nodes' leases", async () => {
-  expect((await run("etcd-member-stop")).out).toMatch(
+  expect((await run("etcd/leader-stop")).out).toMatch(
     /kube-node-lease.*heartbeats\n.{0,60}resources: \["leases"\], verbs: \["list"\]/s,
   );
 });

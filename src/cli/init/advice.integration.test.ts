@@ -33,19 +33,19 @@ test.each([
   ["database-failover", /cluster: "db".*run \S+ --target cluster:NAME/s],
   ["dependency-lost", /address: "".*run \S+ --target/s],
   ["managed/worker-partition", /run \S+ --target/],
-  ["backup-rehearsal", /backup: ".*run \S+\n$/s],
-  ["pod-kill", /run \S+\n.*disposable cluster/s],
+  ["etcd/backup-rehearsal", /backup: ".*run \S+\n$/s],
+  ["workloads/pod-loss", /run \S+\n.*disposable cluster/s],
 ])("init --from %s says what is missing and where it runs", async (name, expected) => {
   expect((await invokeCli(folder(), "init", "--from", name)).out).toMatch(expected);
 });
 
 test("a copy has no example owner, and its path is quoted", async () => {
   const cwd = folder();
-  const { out } = await invokeCli(cwd, "init", "--from", "pod-kill", "my drills");
-  expect(out).toContain("plan 'my drills/playbooks/pod-kill.yaml'");
-  expect(readFileSync(join(cwd, "my drills/playbooks/pod-kill.yaml"), "utf8")).not.toMatch(
-    /^ +owner:/m,
-  );
+  const { out } = await invokeCli(cwd, "init", "--from", "workloads/pod-loss", "my drills");
+  expect(out).toContain("plan 'my drills/playbooks/workloads/pod-loss.yaml'");
+  expect(
+    readFileSync(join(cwd, "my drills/playbooks/workloads/pod-loss.yaml"), "utf8"),
+  ).not.toMatch(/^ +owner:/m);
 });
 
 test("every shipped playbook has next steps", async () => {
@@ -56,7 +56,7 @@ test("every shipped playbook has next steps", async () => {
 });
 
 async function listVersions(tailor: Tailor, kube: KubeClient): Promise<readonly Tailored[]> {
-  const text = await copyShippedPlaybook("pod-kill", "");
+  const text = await copyShippedPlaybook("workloads/pod-loss", "");
   const result = await tailor(text, { kube }, new AbortController().signal);
   return "versions" in result ? result.versions : [];
 }

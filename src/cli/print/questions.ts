@@ -1,7 +1,6 @@
 // The first screen of `firedrill list`.
 import type { Fit } from "../../app/playbooks/fit.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import { releasedName } from "../../core/playbook-names.ts";
 import { playbookStability } from "../../core/stability.ts";
 import { QUESTIONS } from "../../playbook/questions.ts";
 import type { Shipped } from "../../playbook/shipped.ts";
@@ -12,7 +11,7 @@ type FitColumns = { readonly fits?: "yes" | "no" | "could not check" | ""; reado
 
 interface QuestionRow extends FitColumns {
   readonly topic: string;
-  /** As released, for scripts. */
+  /** AREA/NAME, or the name that its variants share. */
   readonly name: string;
   /** AREA/NAME. */
   readonly displayName: string;
@@ -42,7 +41,7 @@ export function questionRows(shipped: readonly Shipped[], fit: Fit | null): read
       }));
       return {
         topic,
-        name: releasedName(name),
+        name,
         question,
         ...(variants.find(({ fits }) => fits === "yes") ??
           variants[0] ?? { displayName: name, ...check(name) }),

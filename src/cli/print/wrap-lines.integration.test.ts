@@ -35,7 +35,7 @@ function listWords(text: string): readonly string[] {
 test.each([
   "run --help",
   "list",
-  "validate leader-crash",
+  "validate etcd/leader-crash",
   "list drills",
   "explain node-drain",
   "explain etcd-fsync",

@@ -21,7 +21,6 @@ import { nodeOperations } from "./nodes.ts";
 import { powerOperations } from "./power.ts";
 import { processOperations } from "./processes.ts";
 import { rebuildOperations } from "./rebuild.ts";
-import { schemaPosition } from "./released-order.ts";
 import { restoreOperations } from "./restores.ts";
 import { routeOperations } from "./routes.ts";
 import { siteOperations } from "./sites.ts";
@@ -55,7 +54,7 @@ export const OPERATIONS = [
   ...rebuildOperations,
   ...siteOperations,
   ...diskOperations,
-].toSorted((a, b) => schemaPosition(a.name) - schemaPosition(b.name));
+];
 
 type Schema = (typeof OPERATIONS)[number]["schema"];
 

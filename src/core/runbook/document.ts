@@ -14,8 +14,6 @@ export interface Runbook {
   readonly asides?: readonly (readonly [number, number])[];
   /** Sections and lists that may hold instructions, but are in no step. */
   readonly unused?: readonly { readonly title: string; readonly line: number }[];
-  /** Up to 0.4, notes and cheat sheets counted as steps, and playbooks may still name these. */
-  readonly formerSteps?: readonly RunbookStep[];
 }
 
 /** A block that may hold commands, but doesn't run. */

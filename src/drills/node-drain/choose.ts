@@ -107,10 +107,7 @@ async function findBusiestNode(
   const watched = await findWatchedNodes(context);
   const holding = allowed.filter(({ node }) => watched.has(node.metadata.name));
   const among = holding.length > 0 ? holding : allowed;
-  const forTeam =
-    context.prefersTeam === true
-      ? keepHighest(among, ({ load }) => load.evict.filter(isTeamPod).length)
-      : among;
+  const forTeam = keepHighest(among, ({ load }) => load.evict.filter(isTeamPod).length);
   const equals = keepHighest(forTeam, ({ load }) => load.evict.length);
   return sample(equals, 1, context.random)[0]?.node;
 }

@@ -2,7 +2,7 @@
 import type { LeftOut, Runbook, RunbookStep } from "../../core/runbook/document.ts";
 import { type Fence, leaveOut } from "./fence.ts";
 import { CHEAT_SHEET, NOTES, RECAP } from "./note-titles.ts";
-import { LABEL_LEVEL, type Passage, type Section, STEP_LABEL } from "./outline.ts";
+import { type Passage, type Section, STEP_LABEL } from "./outline.ts";
 
 const NUMBER = /^\d{1,2}(?:\.\d+)*[a-z]?(?:[.):]?\s+(?:[–—-] )?|、|-(?=[A-Z][a-z]))|^[A-H]\) /;
 const CHECK = /^(?:verif|validat|confirm|check |验证)/i;
@@ -23,8 +23,6 @@ export function splitSteps(root: Section): Split {
   const sections = descend(root);
   const asides = findAsides(sections, top);
   const notes = findNotes(sections, top, asides);
-  const labelled = [...notes].filter((one) => one.level === LABEL_LEVEL && !isNumbered(one));
-  const withNotes = pickSteps(root, top, new Set([...asides, ...labelled]));
   const excluded = new Set([...asides, ...notes]);
   const steps = pickSteps(root, top, excluded);
   const leftOut = sections.flatMap((section) =>
@@ -54,7 +52,6 @@ export function splitSteps(root: Section): Split {
       excluded.has(one) ? [[one.line, sections[index + 1]?.line ?? Infinity] as const] : [],
     ),
     unused: findUnused(root).map(({ title, line }) => ({ title: shortTitle(title), line })),
-    ...(notes.size > 0 && { formerSteps: withNotes }),
   };
 }
 

@@ -2,10 +2,10 @@
 // and none of Firedrill's wording.
 
 import type { Plan, PlannedRunbook, PlannedStep } from "../../core/plan.ts";
+import { planDigestV1 } from "../../stored/plan-digests.ts";
 import { sha256 } from "../../util/digest.ts";
 import { stableStringify } from "../../util/json.ts";
 import { withoutSecretNames } from "../../util/secrets/known.ts";
-import { planDigestV1 } from "./digest-v1.ts";
 
 /**
  * A display field is wording, follows from covered fields, or is read again by every run. No run
@@ -28,7 +28,6 @@ export const PLAN_FIELDS: FieldRoles<Plan> = {
   supplied: "display",
   unwatched: "display",
   memberMachines: "display",
-  prefersWatched: "display",
   longestMs: "display",
   needs: "display",
   commands: "display",

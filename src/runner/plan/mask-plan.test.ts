@@ -9,7 +9,8 @@ import { readShipped } from "../../playbook/shipped.ts";
 import { redactDeep } from "../../util/redact.ts";
 import { addSecrets, withSecrets } from "../../util/secrets/known.ts";
 import { planDigest } from "./digest.ts";
-import { makePlan, makeRunPlan } from "./plan.ts";
+import { maskPlan } from "./mask-plan.ts";
+import { makePlan } from "./plan.ts";
 
 const MIGRATION = `apiVersion: firedrill.dev/v1
 kind: Playbook
@@ -22,16 +23,15 @@ spec:
       with: { command: "PGPASSWORD=Written7Horse migrate \${{ parameters.password }}" }
 `;
 
-async function plan(password: string, env = {}, approvedPlan: string | null = null) {
+async function plan(password: string, env = {}) {
   const registry = await loadRegistry();
   const parsed = parsePlaybook(MIGRATION, "migration.yaml", registry, { set: { password } });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const [{ playbook }, target, { signal }] = [parsed, memoryTarget(), new AbortController()];
-  const unmasked = await makePlan(playbook, registry, target, 1, signal);
   return withSecrets(env, async () => {
     addSecrets(listSecrets(playbook));
-    const made = await makeRunPlan({ playbook, registry, seed: 1, approvedPlan }, target, signal);
-    return { unmasked, digest: planDigest(made), stored: redactDeep(made) };
+    const made = maskPlan(await makePlan(playbook, registry, target, 1, signal));
+    return { digest: planDigest(made), stored: redactDeep(made) };
   });
 }
 
@@ -41,11 +41,6 @@ test("a stored plan holds no secret and matches its digest, which only the same 
   expect(planDigest(stored)).toBe(digest);
   expect((await plan("Given7Horse", { DB_PASSWORD: "Given7Horse" })).digest).toBe(digest);
   expect((await plan("x; rm -rf data")).digest).not.toBe(digest);
-});
-
-test("a plan that was approved with its secrets still runs", async () => {
-  const approved = planDigest((await plan("Given7Horse")).unmasked);
-  expect((await plan("Given7Horse", {}, approved)).digest).toBe(approved);
 });
 
 test("a planned secret has to be given again", () => {

@@ -20,7 +20,6 @@ import { sha256 } from "../../util/digest.ts";
 import type { Json } from "../../util/json.ts";
 import { stableStringify } from "../../util/json.ts";
 import { readCluster, retryUntilPicked } from "../recheck.ts";
-import type { RunOptions } from "../run-options.ts";
 import { requireRunbookRunner } from "../steps/require-runbook-runner.ts";
 import { siteContext } from "../steps/site-context.ts";
 import { mayUndoEarly, type StepOps } from "../undo/early-undo.ts";
@@ -28,16 +27,12 @@ import { undoBudgetMs } from "../undo/timer.ts";
 import { requireHealable } from "../watch/faults.ts";
 import { adaptPlan, bindStep, requireDrill } from "./bind-step.ts";
 import { requireTimeForChange } from "./change-time.ts";
-import { planDigest } from "./digest.ts";
-import { asApproved, asV1 } from "./digest-v1.ts";
 import { planHold, resolveGoal } from "./goal.ts";
 import { explainUnwatched, listSupplied } from "./list-supplied.ts";
-import { maskPlan } from "./mask-plan.ts";
 import { measureImpact } from "./measure-impact.ts";
 import { describeReach, readReach } from "./reach.ts";
 import { PLANNING, readContext } from "./read-context.ts";
 import { timeDose } from "./rise.ts";
-import { ruleDigest } from "./rule.ts";
 import { planSilence } from "./silent-nodes.ts";
 import { slowChecksMs, warnOfSlowChecks } from "./slow-checks.ts";
 import { stepDeadline } from "./step-deadline.ts";
@@ -54,10 +49,8 @@ export async function makePlan(
   target: Target,
   seed: number,
   signal: AbortSignal,
-  prefersWatched = true,
-  isV1 = false,
 ): Promise<Plan> {
-  const watched = prefersWatched ? watchingProbes(playbook.probes) : [];
+  const watched = watchingProbes(playbook.probes);
   const view = await readCluster(target, signal);
   const outputs = new Map<string, Json>();
   const steps: PlannedStep[] = [];
@@ -77,7 +70,7 @@ export async function makePlan(
       seen,
       step,
       index,
-      { seed, outputs, watched, isV1, site: siteContext(playbook, target, site) },
+      { seed, outputs, watched, site: siteContext(playbook, target, site) },
       signal,
     );
     if (planned.stepOps !== undefined) {
@@ -141,8 +134,6 @@ export async function makePlan(
     ...listSupplied(playbook),
     ...explainUnwatched(playbook),
     ...listAllowances(playbook),
-    ...(watched.length > 0 &&
-      steps.some(({ nodesDown }) => nodesDown !== undefined) && { prefersWatched: true }),
     steps,
     longestMs: Math.min(playbook.guards.maxDurationMs, maxMethodMs(playbook, steps)) + undoMs,
     needs: (await Promise.all(needs)).flat(),
@@ -197,48 +188,6 @@ async function markEarlyUndos(
 }
 
 /**
- * The plan of a run. A plan approved under an earlier version picks and cuts nodes as that version
- * did, so that its approval stays valid.
- */
-export async function makeRunPlan(
-  {
-    playbook,
-    registry,
-    seed,
-    approvedPlan,
-    exercise,
-  }: Pick<RunOptions, "playbook" | "registry" | "seed" | "approvedPlan" | "exercise">,
-  target: Target,
-  signal: AbortSignal,
-): Promise<Plan> {
-  const make = async (prefersWatched: boolean, isV1: boolean): Promise<Plan> =>
-    asApproved(
-      await makePlan(playbook, registry, target, seed, signal, prefersWatched, isV1),
-      // The steps of an older plan pick by the older rules, so only those may match its approval.
-      isV1 ? approvedPlan : null,
-    );
-  if (exercise !== undefined) {
-    const isV1 = exercise.planned.digestVersion === undefined;
-    const live = await make(exercise.planned.prefersWatched === true, isV1);
-    if (isV1) return asV1(live);
-    const masked = maskPlan(live);
-    return (
-      [masked, live].find((each) => ruleDigest(each) === ruleDigest(exercise.planned)) ?? masked
-    );
-  }
-  const live = await make(true, false);
-  const plan = maskPlan(live);
-  if (approvedPlan === null || planDigest(plan) === approvedPlan) return plan;
-  // Plans up to 0.7 were digested with their secrets.
-  if (planDigest(live) === approvedPlan) return live;
-  for (const prefersWatched of plan.prefersWatched === true ? [true, false] : [true]) {
-    const earlier = await make(prefersWatched, true);
-    if (planDigest(earlier) === approvedPlan) return earlier;
-  }
-  return plan;
-}
-
-/**
  * Maximum duration of the method: the baseline plus each step's deadline, which includes time for
  * the steps after it.
  */
@@ -260,10 +209,8 @@ async function planStep(
     seed,
     outputs,
     watched,
-    isV1,
     site,
   }: {
-    readonly isV1: boolean;
     readonly site: SiteContext | undefined;
     readonly seed: number;
     readonly outputs: Map<string, Json>;
@@ -292,8 +239,6 @@ async function planStep(
     bound.prepare({
       ...readContext(patient, PLANNING, index, seed, outputs, signal),
       watched,
-      keepsEntrances: isV1,
-      prefersTeam: !isV1,
       settable: Object.keys(playbook.parameters),
       site,
     });

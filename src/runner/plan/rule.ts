@@ -5,12 +5,12 @@
 import type { Plan } from "../../core/plan.ts";
 import type { ExerciseDigests } from "../../core/records/approval.ts";
 import { recordField } from "../../core/records/recorded.ts";
+import { ruleDigestV1 } from "../../stored/plan-digests.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { stableStringify } from "../../util/json.ts";
 import type { GuardFinding } from "../guards/finding.ts";
-import { ruleDigestV1 } from "./digest-v1.ts";
 import { findRunbookChanges } from "./plan-changes.ts";
 
 /** Digest of everything that determines how victims are picked. */

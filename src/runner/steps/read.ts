@@ -54,13 +54,10 @@ export async function readPriorState(
   const { step, index, target } = turn;
   const drill = requireDrill(context.registry, step.drill);
   const bound = bindStep(context.registry, step);
-  const watched =
-    context.plan.prefersWatched === true ? watchingProbes(context.playbook.probes) : [];
+  const watched = watchingProbes(context.playbook.probes);
   const contextFor = (seen: Target): ReadContext => ({
     ...readContext(seen, context.runId, index, context.seed, context.outputs, signal),
     watched,
-    keepsEntrances: context.plan.digestVersion === undefined,
-    prefersTeam: context.plan.digestVersion !== undefined,
     settable: Object.keys(context.playbook.parameters),
     site: siteContext(context.playbook, context.target, step.site, context.siteObserver),
   });

@@ -14,7 +14,6 @@ import { diskReader } from "../../operations/disk/reader.ts";
 import { backupFor } from "../../operations/etcd/backup-unpack.ts";
 import { say, type Text } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
-import { armUndoTimer, supervisorWatch } from "./arm-undo-timer.ts";
 import { localDurability, localFacts } from "./facts.ts";
 import { localMetrics } from "./metrics.ts";
 import { findDiskResidue, runHere } from "./operations/disks.ts";
@@ -23,6 +22,7 @@ import { localConnection, localPerformer } from "./operations/perform.ts";
 import { findResidue } from "./operations/residue-scan.ts";
 import { localRestarts } from "./restarts.ts";
 import { type Control, connectControl } from "./supervision/control-client.ts";
+import { supervisorWatch } from "./supervisor-watch.ts";
 import { readTarget, type TargetFile, targetDir, targetPaths } from "./target-file.ts";
 
 const IS_LINUX = process.platform === "linux";
@@ -111,8 +111,7 @@ export async function openLocal(
     describe: performer.describe,
     needs: performer.needs,
     restarts: localRestarts(target, paths, performer.readState),
-    armUndoTimer: (undoTimer, signal) =>
-      armUndoTimer(control, undoTimer, { connection: () => connection, dir: paths.dir }, signal),
+    armUndoTimer: control.arm,
     runnerWatch: supervisorWatch(control),
     disarmUndoTimer: control.disarm,
     undoTimers: async (signal) => (await control.status(signal)).deadMen,

@@ -52,24 +52,24 @@ function forbidSandboxes(): void {
   writeFileSync(join(cwd, "only-neither", "find"), "#!/bin/sh\necho /home/ada\n", { mode: 0o755 });
 }
 
-test.each([[["up", "--with", "kubernetes"]], [["run", "--target", "local", "apiserver-kill"]]])(
-  "%j names etcd, Kubernetes and kwok",
-  async (args) => {
-    const { code, text } = await firedrill(args);
-    expect(text).toMatch(/1\. etcd is not .* 2\. kube-apiserver, .* 3\. kwok, /);
-    expect(code).toBe(3);
-  },
-);
+test.each([
+  [["up", "--with", "kubernetes"]],
+  [["run", "--target", "local", "kubernetes/apiserver-crash"]],
+])("%j names etcd, Kubernetes and kwok", async (args) => {
+  const { code, text } = await firedrill(args);
+  expect(text).toMatch(/1\. etcd is not .* 2\. kube-apiserver, .* 3\. kwok, /);
+  expect(code).toBe(3);
+});
 
-test.each([[["up", "--target", "kind:lab"]], [["run", "--target", "kind", "apiserver-kill"]]])(
-  "%j names docker and kind",
-  async (args) => {
-    using _none = fakePrograms({ alone: true });
-    const { code, text } = await firedrill(args);
-    expect(text).toMatch(/1\. docker was not found .* 2\. kind was not found /);
-    expect(code).toBe(3);
-  },
-);
+test.each([
+  [["up", "--target", "kind:lab"]],
+  [["run", "--target", "kind", "kubernetes/apiserver-crash"]],
+])("%j names docker and kind", async (args) => {
+  using _none = fakePrograms({ alone: true });
+  const { code, text } = await firedrill(args);
+  expect(text).toMatch(/1\. docker was not found .* 2\. kind was not found /);
+  expect(code).toBe(3);
+});
 
 test("a fetched snapshot's rehearsal names the sandbox, etcd and Kubernetes", async () => {
   forbidSandboxes();

@@ -2,14 +2,13 @@
 import { expect, test, vi } from "vitest";
 import { assertions } from "../../../src/assertions/index.ts";
 import type { ObjectiveSpec } from "../../../src/core/objective.ts";
-import type { Plan } from "../../../src/core/plan.ts";
 import type { Reach } from "../../../src/core/records/reach.ts";
 import { drills } from "../../../src/drills/index.ts";
 import { proposeSpreading } from "../../../src/measure/reach.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
 import { probes } from "../../../src/probes/index.ts";
 import { planDigest } from "../../../src/runner/plan/digest.ts";
-import { makePlan, makeRunPlan } from "../../../src/runner/plan/plan.ts";
+import { makePlan } from "../../../src/runner/plan/plan.ts";
 import { messageText } from "../../../src/text/say.ts";
 import { pod } from "../../support/fake-components.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
@@ -42,7 +41,7 @@ spec:
   return {
     playbook,
     target,
-    plan: (seed = 1, prefers = true) => makePlan(playbook, registry, target, seed, signal, prefers),
+    plan: (seed = 1) => makePlan(playbook, registry, target, seed, signal),
   };
 }
 
@@ -76,35 +75,21 @@ test.each([
   async (how, words) => {
     const plan = await setUp(`drill: node-offline, with: { node: w-1, how: ${how} }`).plan();
     expect(plan.steps[0]?.blastRadius).toContain(words);
-    const { prefersWatched: _new, ...rest } = plan;
     const steps = plan.steps.map((step) => ({
       ...step,
       blastRadius: step.blastRadius.replace(words, "1 node without new pods"),
     }));
-    expect(planDigest(plan)).toBe(planDigest({ ...rest, steps }));
+    expect(planDigest(plan)).toBe(planDigest({ ...plan, steps }));
   },
 );
 
 const PICKS = ["drill: node-offline", "drill: network-partition, with: { isolate: one-worker }"];
 
-test.each(PICKS)(
-  "%s prefers a node with watched pods, and a plan that was approved earlier keeps its pick",
-  async (step) => {
-    const { playbook, target, plan } = setUp(step);
-    const picked = ({ steps }: Plan): string | undefined => steps[0]?.nodesDown?.[0];
-    const earlierPicks = new Set<string | undefined>();
-    for (const seed of [1, 2, 3, 4, 5, 6, 7, 8]) {
-      expect(picked(await plan(seed))).toBe("w-2");
-      const earlier = await plan(seed, false);
-      const approvedPlan = planDigest(earlier);
-      expect(
-        planDigest(await makeRunPlan({ playbook, registry, seed, approvedPlan }, target, signal)),
-      ).toBe(approvedPlan);
-      earlierPicks.add(picked(earlier));
-    }
-    expect(earlierPicks).toContain("w-1");
-  },
-);
+test.each(PICKS)("%s prefers a node with watched pods", async (step) => {
+  const { plan } = setUp(step);
+  for (const seed of [1, 2, 3, 4, 5, 6, 7, 8])
+    expect((await plan(seed)).steps[0]?.nodesDown?.[0]).toBe("w-2");
+});
 
 const MISS: Reach = { lost: [], missedProbes: ["shop"], watchedNodes: ["w-2"] };
 

@@ -32,6 +32,7 @@ import { fakeBucket } from "../../support/fake-bucket.ts";
 import { findImpossible } from "../../support/impossible.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
 import { type CliResult, captureIo, invokeCli } from "../../support/run-cli.ts";
+import type { Verified } from "../../support/signed-run.ts";
 
 const archives = fileURLToPath(new URL("../../fixtures/released/", import.meta.url));
 /** Original location of the archives' targets and reports. */
@@ -247,11 +248,25 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   test("plain and redacted packs verify, and the same runs can be packed again", async () => {
     for (const pack of ["pack", "redacted"]) {
       unpack(join(cwd, `${pack}.tar.gz`), join(cwd, "packs"));
-      for (const run of [refused, recovered]) await expectUnconfirmed(join("packs", pack, run));
+      for (const run of [refused, recovered, signed]) {
+        const { out } = await cli("report", "verify", "--json", join("packs", pack, run));
+        const { checks } = JSON.parse(out) as Verified;
+        expect(checks.filter(({ ok }) => !ok)).toEqual([]);
+        expect(checks.map(({ name }) => name)).toContain("run.json");
+      }
     }
     deleteTranslations();
     await runOk("report", "verify", "--key", "test-run.pub", join("packs", "pack", signed));
-    await expectUnconfirmed("--key", "test-run.pub", join("packs", "redacted", signed));
+    // The signature in a redacted copy covers only the original's files.
+    editAndSum(join("../packs/redacted", signed), "report.md", (text) => `${text}Passed`);
+    const edited = await cli(
+      "report",
+      "verify",
+      "--key",
+      "test-run.pub",
+      join("packs/redacted", signed),
+    );
+    expect([edited.code, edited.out]).toEqual([3, expect.stringContaining("could not check")]);
     const quarter = `${signed.slice(0, 4)}Q${Math.ceil(Number(signed.slice(4, 6)) / 3)}`;
     const args = ["--quarter", quarter, "--key", "test-run.pub", "-o", "new.tar.gz"];
     expect((await cli("report", "pack", ...args)).out).toContain(`runs from ${quarter}`);
@@ -364,21 +379,36 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     return ran(await runCli(["run", "--operator-key", "test-operator", ...args], io));
   };
 
-  test("an approved plan runs on production, and only once", { timeout: 180_000 }, async () => {
-    const args = ["--target", "standalone:orders", "--plan", "plan.json", "failover.yaml"];
-    const { code, out, err } = await runApproved(...args);
-    expect(code, out + err).toBe(0);
-    expect(out + err).toContain("approver@example.com approved this plan");
-    expect((await runApproved(...args)).code).toBe(5);
-  });
+  if (made < "0.6.0") {
+    test("an approved plan and an open exercise ask for new plans", async () => {
+      for (const args of [
+        ["--target", "standalone:orders", "--plan", "plan.json", "failover.yaml"],
+        ["--plan", "exercise.json"],
+      ]) {
+        const { code, out, err } = await runApproved(...args);
+        expect([code, out + err]).toEqual([
+          5,
+          expect.stringMatching(/make\s+a\s+new\s+one|would\s+plan\s+it\s+differently/),
+        ]);
+      }
+    });
+  } else {
+    test("an approved plan runs on production, and only once", { timeout: 180_000 }, async () => {
+      const args = ["--target", "standalone:orders", "--plan", "plan.json", "failover.yaml"];
+      const { code, out, err } = await runApproved(...args);
+      expect(code, out + err).toBe(0);
+      expect(out + err).toContain("approver@example.com approved this plan");
+      expect((await runApproved(...args)).code).toBe(5);
+    });
 
-  test("an open exercise continues under its approval", { timeout: 180_000 }, async () => {
-    const { code, out, err } = await runApproved("--plan", "exercise.json");
-    expect(code, out + err).toBe(0);
-    expect(out + err).toContain("approver@example.com approved this plan");
-    expect(out + err).toContain("2 of 2 drills passed");
-    expect(globSync("approved/reports/*-failover-*/run.json", { cwd })).toHaveLength(1);
-  });
+    test("an open exercise continues under its approval", { timeout: 180_000 }, async () => {
+      const { code, out, err } = await runApproved("--plan", "exercise.json");
+      expect(code, out + err).toBe(0);
+      expect(out + err).toContain("approver@example.com approved this plan");
+      expect(out + err).toContain("2 of 2 drills passed");
+      expect(globSync("approved/reports/*-failover-*/run.json", { cwd })).toHaveLength(1);
+    });
+  }
 
   if (made < "0.5.0") return;
 

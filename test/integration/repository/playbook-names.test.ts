@@ -1,4 +1,4 @@
-// Released names, variants and the list by question.
+// Stored names, variants and the list by question.
 
 import {
   cpSync,
@@ -9,18 +9,11 @@ import {
   symlinkSync,
   writeFileSync,
 } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import manifest from "../../../package.json" with { type: "json" };
 import { missingCapability } from "../../../src/app/playbooks/fit.ts";
-import {
-  loadPlaybooks,
-  readNamedPlaybooks,
-  SHIPPED_PLAYBOOKS,
-} from "../../../src/app/playbooks/load-playbooks.ts";
-import { readReleasedPlaybooks } from "../../../src/app/playbooks/released.ts";
+import { loadPlaybooks, SHIPPED_PLAYBOOKS } from "../../../src/app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../src/app/registry.ts";
 import { copyShippedPlaybook } from "../../../src/cli/init/copy.ts";
 import { runCli } from "../../../src/cli/main.ts";
@@ -28,18 +21,14 @@ import { questionRows, renderQuestions } from "../../../src/cli/print/questions.
 import type { Playbook } from "../../../src/core/playbook.ts";
 import {
   copyPath,
-  currentName,
   displayName,
-  FORMER_NAMES,
+  STORED_NAMES,
   storedName,
 } from "../../../src/core/playbook-names.ts";
 import { CAPABILITIES, type Capability } from "../../../src/core/target/target.ts";
-import { plannedPlaybook } from "../../../src/features/exercises/app/admit.ts";
-import type { PlannedDrill } from "../../../src/features/exercises/core/records/exercise.ts";
 import { type Fleet, resolveSettings } from "../../../src/features/fleet/settings.ts";
 import { readShipped, SUPERSEDED } from "../../../src/playbook/shipped.ts";
 import { VARIANTS } from "../../../src/playbook/variants.ts";
-import { sha256 } from "../../../src/util/digest.ts";
 import { captureIo, invokeCli } from "../../support/run-cli.ts";
 
 interface Released {
@@ -76,7 +65,8 @@ function writeSuite(...playbooks: readonly unknown[]): string {
 
 test.each(released)(
   "$shipped keeps its name in history, faults, target and parameters",
-  async ({ shipped, name, target, parameters, drills }) => {
+  async ({ name, target, parameters, drills }) => {
+    const shipped = all.find(({ playbook }) => playbook?.name === name)?.name ?? "";
     const [playbook] = await load([`playbooks/${shipped}.yaml`], {}, dirname(SHIPPED_PLAYBOOKS));
     expect(playbook?.method.flatMap((step) => (step.kind === "drill" ? [step.drill] : []))).toEqual(
       drills,
@@ -99,55 +89,14 @@ test.each(released)(
   },
 );
 
-const inLastRelease = [...readReleasedPlaybooks("0.5.0").keys()];
-
-test.each(inLastRelease)(
-  "%s of 0.5 is found by name, path, require.resolve and init",
-  async (old) => {
-    const [name, path] = [basename(old), join(SHIPPED_PLAYBOOKS, `${currentName(old)}.yaml`)];
-    expect(createRequire(import.meta.url).resolve(`${manifest.name}/playbooks/${old}.yaml`)).toBe(
-      path,
-    );
-    for (const typed of [old, `linked/${old}.yaml`, `firedrill/playbooks/${old}.yaml`]) {
-      const { files } = await readNamedPlaybooks(captureIo(cwd).io, [typed]);
-      expect(
-        files.map(({ text }) => text),
-        typed,
-      ).toEqual([readFileSync(path, "utf8")]);
-    }
-    expect(await copyShippedPlaybook(old, "")).toContain(`\n  name: ${name}\n`);
-  },
-);
-
 test.each([
-  ["control-plane", /^control-plane\//],
-  ["nodes/", /^nodes\//],
-  ["network/*.yaml", /^network\//],
-  ["{data,managed}/*", /^(data|managed)\//],
-  ["etcd-*.yaml", /^etcd-/],
-  ["nodes/[!n]*", /^nodes\/[^n]/],
-  ["*.yaml", /^[^/]+$/],
-  ["**/*-lost.yaml", /-lost$/],
-])("%s keeps its released playbooks and order, and gains none", async (typed, members) => {
-  expect(await loadNames([`linked/${typed}`])).toEqual(
-    inLastRelease.filter((name) => members.test(name)).map((name) => basename(name)),
-  );
-});
-
-test("no playbook moved into a released folder, where a shell's pattern would pick it up", () => {
-  const folders = new Set(inLastRelease.map(dirname));
-  const movedIn = inLastRelease.filter((old) => {
-    const folder = dirname(currentName(old));
-    return folder !== dirname(old) && folders.has(folder);
-  });
-  expect(movedIn).toEqual([]);
-});
-
-test("a pattern names what it matches only since a move, and a new folder has all its files", async () => {
-  expect((await invokeCli(cwd, "validate", "linked/*/*-outage.yaml")).err).toContain(
-    "name them: kubernetes/api-outage workloads/dns-outage\n",
-  );
-  expect(await loadNames(["linked/custom"])).toEqual(["change", "command", "manual"]);
+  ["pod-kill", "workloads/pod-loss"],
+  ["leader-crash", "etcd/leader-crash"],
+  ["nodes/node-lost", "nodes/node-freeze"],
+  ["kind/cold-start", "nodes/cold-start"],
+])("%s is refused, and the error suggests %s", async (typed, name) => {
+  const { code, err } = await invokeCli(cwd, "validate", typed);
+  expect([code, err]).toEqual([2, expect.stringContaining(`did you mean "${name}"`)]);
 });
 
 test("--set AREA/NAME.parameter reaches that playbook alone", async () => {
@@ -161,7 +110,7 @@ test("--set AREA/NAME.parameter reaches that playbook alone", async () => {
 });
 
 test("only a shipped playbook is shown as AREA/NAME, also in a checkout", async () => {
-  writeFileSync(join(cwd, "copy.yaml"), await copyShippedPlaybook("pod-kill", ""));
+  writeFileSync(join(cwd, "copy.yaml"), await copyShippedPlaybook("workloads/pod-loss", ""));
   const loaded = await load(
     ["workloads/pod-loss", join(cwd, "copy.yaml")],
     {},
@@ -170,7 +119,7 @@ test("only a shipped playbook is shown as AREA/NAME, also in a checkout", async 
   expect(loaded.map(displayName)).toEqual(["workloads/pod-loss", "pod-kill"]);
 });
 
-test("list --all has current names on a terminal, and released ones for scripts", async () => {
+test("list --all has the same names on a terminal, in a pipe and as JSON", async () => {
   const firstWords = (text: string): readonly string[] => text.match(/^[a-z]\S+/gm) ?? [];
   const { io, ran } = captureIo(cwd);
   const shown = ran(await runCli(["list", "--all"], { ...io, isTTY: true }));
@@ -178,10 +127,9 @@ test("list --all has current names on a terminal, and released ones for scripts"
     all.map(({ name }) => name).filter((name) => !SUPERSEDED.has(name)),
   );
   const piped = firstWords((await invokeCli(cwd, "list", "--all")).out);
-  expect(piped).toEqual(expect.arrayContaining(inLastRelease));
-  expect(piped.slice(0, 3)).toEqual(["demo", "leader-crash", "alarm-reaches-somebody"]);
+  expect(piped).toEqual(all.map(({ name }) => name));
   expect(JSON.parse((await invokeCli(cwd, "list", "--json")).out)).toMatchObject(
-    piped.map((name) => ({ name, displayName: currentName(name) })),
+    piped.map((name) => ({ name, displayName: name })),
   );
 });
 
@@ -203,33 +151,12 @@ test("report trend takes AREA/NAME for the stored name", async () => {
   expect(out, err).toMatch(/"playbook": ?"total-loss-restore"/);
 });
 
-test("the README maps every stored and former name to its playbook", () => {
+test("the README maps every stored name to its playbook", () => {
   const readme = readFileSync(join(SHIPPED_PLAYBOOKS, "README.md"), "utf8");
-  const rows = [...FORMER_NAMES].map(
-    ([name, former]) => `| ${storedName(name)} | ${name} | ${former.join(", ")} |`,
-  );
-  expect(readme.split("## Former names")[1]?.match(/^\| [a-z].*/gm)).toEqual(rows.toSorted());
+  const rows = [...STORED_NAMES].map(([name, stored]) => `| ${stored} | ${name} |`);
+  expect(readme.split("## Stored names")[1]?.match(/^\| [a-z].*/gm)).toEqual(rows.toSorted());
   for (const [name, instead] of SUPERSEDED)
     expect(readme).toContain(`\`${name}\` (use \`${instead}\`)`);
-});
-
-test("the folder kind/ and patterns in it keep their playbooks and order", async () => {
-  const old = released.filter(({ shipped }) => shipped.startsWith("kind/")).map(({ name }) => name);
-  for (const typed of [
-    "linked/kind",
-    "linked/kind/",
-    "linked/kind/*.yaml",
-    "linked/kind/**/*.yaml",
-  ])
-    expect(
-      (await loadNames([typed])).filter((name) => old.includes(name)),
-      typed,
-    ).toEqual(old);
-  expect(await loadNames(["linked/kind/*-frozen.yaml"])).toEqual([
-    "apiserver-frozen",
-    "etcd-leader-frozen",
-  ]);
-  expect(await loadNames(["kind/node-lost", "nodes/node-lost"])).toEqual(["node-lost"]);
 });
 
 test("a user's file comes before an alias, and a missing one is not replaced", async () => {
@@ -270,7 +197,7 @@ test("suites and qualified names pick variants, and a wrong one is an error", as
   expect((await invokeCli(cwd, "validate", "quorum-lost", "--set", "variant=x")).err).toContain(
     "choose one of: crashed, stopped",
   );
-  expect(await load(["leader-crash"], { variant: "frozen" })).toEqual([]);
+  expect(await load(["etcd/leader-crash"], { variant: "frozen" })).toEqual([]);
 });
 
 test("the list names a variant that fits, and never marks an unread target as fitting", () => {
@@ -310,14 +237,13 @@ test.each([
   ).toMatch(/^needs to/);
 });
 
-test("a copy keeps its AREA/NAME unless that name was released", () => {
-  for (const name of [
-    ...inLastRelease,
-    ...all.flatMap((each) => (each.playbook ? [each.name] : [])),
-  ])
-    expect(copyPath(name)).toBe(
-      `playbooks/${inLastRelease.includes(name) ? basename(name) : name}.yaml`,
-    );
+test.each([
+  ["etcd/leader-crash", "playbooks/etcd/leader-crash.yaml"],
+  ["application/upgrade", "playbooks/application/upgrade.yaml"],
+  ["application/worker-drain", "playbooks/worker-drain.yaml"],
+  ["sites/postgres-failover", "playbooks/postgres-failover.yaml"],
+])("init copies %s to %s", (name, path) => {
+  expect(copyPath(name)).toBe(path);
 });
 
 test("AREA/NAME runs the copy that init made of it", async () => {
@@ -327,24 +253,6 @@ test("AREA/NAME runs the copy that init made of it", async () => {
     expect(readFileSync(join(own, copyPath(name)), "utf8")).toContain("$schema=../playbook.");
     expect(await load([name], {}, own)).toMatchObject([{ file: `playbooks/${name}.yaml` }]);
   }
-});
-
-test.each(["nodes/node-lost", "node-lost", "node-freeze"])(
-  "AREA/NAME says that it passes over the user's %s",
-  async (name) => {
-    const own = mkdtempSync(join(cwd, "own-"));
-    cpSync(join(SHIPPED_PLAYBOOKS, "etcd/demo.yaml"), join(own, `playbooks/${name}.yaml`));
-    expect((await readNamedPlaybooks(captureIo(own).io, ["nodes/node-freeze"])).notes).toEqual([
-      `using the built-in "nodes/node-freeze"; to use your playbooks/${name}.yaml, give its path`,
-    ]);
-  },
-);
-
-test("an exercise of 0.5 finds a former path beside its plan", async () => {
-  const playbook = { sha256: sha256(readReleasedPlaybooks("0.5.0").get("pod-kill") ?? "") };
-  const drill = { file: "linked/pod-kill.yaml", set: {}, plan: { playbook } } as PlannedDrill;
-  const { io } = captureIo(mkdtempSync(join(cwd, "elsewhere-")));
-  expect(await plannedPlaybook(io, drill, "../plan.json", registry)).toMatchObject({ playbook });
 });
 
 test("a fleet's values take AREA/NAME, and the cluster's own win under either name", async () => {

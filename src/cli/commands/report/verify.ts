@@ -130,7 +130,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   for (const dir of dirs) {
     const result = await verifyEvidence(io, dir, { keys, ledger: ledger ?? null, allowedSigners });
     const shown = relative(io.cwd, dir) || basename(dir);
-    if (result.unreadable === true || result.unconfirmed === true) unchecked += 1;
+    if (isUnchecked(result)) unchecked += 1;
     else if (!result.ok) failed += 1;
     if (options.on("json"))
       io.stdout.write(
@@ -156,6 +156,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       ),
     );
   return failed === 0 ? EXIT.passed : EXIT.failed;
+}
+
+function isUnchecked({ unreadable, unconfirmed }: VerifyResult): boolean {
+  return unreadable === true || unconfirmed === true;
 }
 
 function renderVerifyResult(

@@ -15,21 +15,19 @@ export const LIST_ENTRANCES: Permission = {
 };
 
 export type Entrances = {
-  /** The cut stands in for losing the nodes, and not for a partial outage. */
-  readonly isLoss: boolean;
+  /** The cut stands in for losing the nodes, so it closes their ports to load balancers too. */
   readonly closes: boolean;
   /** Whether a Service is open to the outside; null if they could not be listed. */
   readonly isExposed: boolean | null;
 };
 
-export async function readEntrances(context: ReadContext, isLoss: boolean): Promise<Entrances> {
+export async function readEntrances(context: ReadContext, closes: boolean): Promise<Entrances> {
   const services = await orUnknown(
     requireKube(context).list<Service>("services", { cached: true }, context.signal),
   );
   context.signal.throwIfAborted();
   return {
-    isLoss,
-    closes: isLoss && context.keepsEntrances !== true,
+    closes,
     isExposed:
       services?.items.some(
         ({ spec }) => spec?.type === "LoadBalancer" || spec?.type === "NodePort",
@@ -37,7 +35,7 @@ export async function readEntrances(context: ReadContext, isLoss: boolean): Prom
   };
 }
 
-export function warnOfBalancers({ isLoss, closes, isExposed }: Entrances): readonly Message[] {
+export function warnOfBalancers({ closes, isExposed }: Entrances): readonly Message[] {
   if (closes)
     return isExposed === null
       ? [
@@ -45,10 +43,7 @@ export function warnOfBalancers({ isLoss, closes, isExposed }: Entrances): reado
         ]
       : [];
   if (isExposed === false) return [];
-  const harm = say`load balancers keep sending customers to the cut nodes, and no probe inside the cluster sees the requests that fail at the cut`;
   return [
-    isLoss
-      ? say`${harm}; make a new plan, which takes these nodes out of the load balancers`
-      : harm,
+    say`load balancers keep sending customers to the cut nodes, and no probe inside the cluster sees the requests that fail at the cut`,
   ];
 }

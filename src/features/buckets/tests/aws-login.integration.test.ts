@@ -202,7 +202,7 @@ test("the machine's role is looked up only after the bucket refuses an anonymous
 test.each(["expired", "missing"])("no run starts if the SSO session is %s", async (state) => {
   if (state === "expired") signOn(-1);
   const { io, ran } = captureIo(dir, { env: configure(SSO) });
-  const result = ran(await runCli(["run", "--reports", server.url, "leader-crash"], io));
+  const result = ran(await runCli(["run", "--reports", server.url, "etcd/leader-crash"], io));
   expect(result).toMatchObject({
     code: 3,
     out: "",

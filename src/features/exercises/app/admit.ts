@@ -5,15 +5,11 @@ import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { resolvePlannedSet } from "../../../app/plan/plan-file.ts";
-import {
-  parseAll,
-  readNamedPlaybooks,
-  SHIPPED_PLAYBOOKS,
-} from "../../../app/playbooks/load-playbooks.ts";
+import { parseAll, readNamedPlaybooks } from "../../../app/playbooks/load-playbooks.ts";
+import { DIGEST_VERSION } from "../../../core/plan.ts";
 import type { Playbook, Registry } from "../../../core/playbook.ts";
 import { type Approval, approvalTarget } from "../../../core/records/approval.ts";
 import type { Target } from "../../../core/target/target.ts";
-import { resolveFormerPath } from "../../../playbook/former-paths.ts";
 import { checkApproval } from "../../../runner/guards/approval-guards.ts";
 import { approvalUsedBy } from "../../../runner/guards/used-approvals.ts";
 import { say, type Text } from "../../../text/say.ts";
@@ -30,7 +26,11 @@ export async function plannedPlaybook(
   planFile: string,
   registry: Registry,
 ): Promise<{ readonly playbook: Playbook } | { readonly problem: Text }> {
-  const name = await locatePlaybook(io, file, planFile);
+  if (plan.digestVersion !== DIGEST_VERSION)
+    return {
+      problem: say`another version of Firedrill planned playbook "${file}", and this one would plan it differently`,
+    };
+  const name = locatePlaybook(io, file, planFile);
   const read = await readNamedPlaybooks(io, [name], {}, plan);
   const [text] = read.files;
   if (text === undefined)
@@ -50,13 +50,10 @@ export async function plannedPlaybook(
     : { problem: say`${file}: ${parsed.problems.map(({ message }) => message).join("; ")}` };
 }
 
-async function locatePlaybook({ cwd }: Io, file: string, planFile: string): Promise<string> {
-  for (const name of [file, join(dirname(planFile), file)]) {
-    const path = resolve(cwd, name);
-    if (existsSync(path) || (await resolveFormerPath(path, SHIPPED_PLAYBOOKS)) !== null)
-      return name;
-  }
-  return file;
+function locatePlaybook({ cwd }: Io, file: string, planFile: string): string {
+  return (
+    [file, join(dirname(planFile), file)].find((name) => existsSync(resolve(cwd, name))) ?? file
+  );
 }
 
 /**

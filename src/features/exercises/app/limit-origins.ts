@@ -3,7 +3,6 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { SHIPPED_PLAYBOOKS } from "../../../app/playbooks/load-playbooks.ts";
-import { ARCHIVED_VERSIONS, readReleasedPlaybooks } from "../../../app/playbooks/released.ts";
 import { isExampleSource } from "../../../core/example-source.ts";
 import type { Playbook, Registry } from "../../../core/playbook.ts";
 import { parsePlaybook } from "../../../playbook/parse.ts";
@@ -11,14 +10,9 @@ import { shippedNames } from "../../../playbook/shipped.ts";
 import { memoize } from "../../../util/memoize.ts";
 import type { PlannedLimit } from "../core/records/exercise.ts";
 
-/** A team's copy may be of an earlier release. */
 const readShippedTexts = memoize(async (folder: string): Promise<readonly string[]> => {
-  const texts = ARCHIVED_VERSIONS.flatMap((version) => [
-    ...readReleasedPlaybooks(version).values(),
-  ]);
-  for (const name of await shippedNames(folder))
-    texts.push(await readFile(join(folder, `${name}.yaml`), "utf8"));
-  return [...new Set(texts)];
+  const names = await shippedNames(folder);
+  return await Promise.all(names.map((name) => readFile(join(folder, `${name}.yaml`), "utf8")));
 });
 
 /**

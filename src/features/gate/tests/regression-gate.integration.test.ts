@@ -209,11 +209,11 @@ test.each([
   ["report diff --fail-on regression --quarter 2026Q1 2026Q2", "can't be used together"],
   ["report diff --fail-on regression main new --out no/page.html", 'there is no folder "no"'],
   ["report diff --min-change 5% a b", "only applies with --fail-on regression"],
-  ["run --baseline-runs 5 leader-crash", "only applies with --compare"],
-  ["run --compare main --min-change much leader-crash", '"much"'],
-  ["run --compare main.zip leader-crash", "unpack an archive first"],
-  ["run --compare https://example.com/reports leader-crash", "is not a folder"],
-  ["run --compare s3:/drills leader-crash", "s3://BUCKET/PREFIX"],
+  ["run --baseline-runs 5 etcd/leader-crash", "only applies with --compare"],
+  ["run --compare main --min-change much etcd/leader-crash", '"much"'],
+  ["run --compare main.zip etcd/leader-crash", "unpack an archive first"],
+  ["run --compare https://example.com/reports etcd/leader-crash", "is not a folder"],
+  ["run --compare s3:/drills etcd/leader-crash", "s3://BUCKET/PREFIX"],
 ])("%s is refused before anything runs", async (line, said) => {
   writeFileSync(join(dir, "main.zip"), "");
   const { code, text } = await firedrill(line.split(" "));

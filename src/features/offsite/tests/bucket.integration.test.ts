@@ -176,7 +176,7 @@ test.each<[string, ReturnType<FakeBucket["trouble"]>, string]>([
 
 test("no run starts if the bucket is not writable", async () => {
   server.trouble = ({ method }) => (method === "PUT" ? [403, "AccessDenied"] : null);
-  expect(await firedrill("run", "--reports", server.url, "leader-crash")).toMatchObject({
+  expect(await firedrill("run", "--reports", server.url, "etcd/leader-crash")).toMatchObject({
     code: 3,
     out: "",
     err: expect.stringContaining("s3:PutObject") as string,

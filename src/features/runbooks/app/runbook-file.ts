@@ -29,7 +29,6 @@ export function loadRunbook(
   const findings = [
     ...checkValues(spec, runbook, assigned),
     ...checkKeys(spec, runbook),
-    ...checkRenumbered(spec, runbook),
     ...(spec.by === "firedrill" ? checkRunnable(spec, runbook) : []),
   ];
   return {
@@ -56,16 +55,11 @@ function checkValues(
     }));
 }
 
-function checkKeys(
-  spec: RunbookSpec,
-  { file, steps, formerSteps = [] }: Runbook,
-): readonly Finding[] {
-  return spec.steps.flatMap(({ key, expect }): readonly Finding[] => {
+function checkKeys(spec: RunbookSpec, { file, steps }: Runbook): readonly Finding[] {
+  return spec.steps.flatMap(({ key }): readonly Finding[] => {
     const at = { code: "unknown-step", path: ["steps", key], at: "key" } as const;
     const [step, second] = steps.filter((each) => matchesKey(each, key));
     if (step === undefined) {
-      // Settings for a cheat sheet do no harm, but a check must not vanish with it.
-      if (expect.length === 0 && formerSteps.some((each) => matchesKey(each, key))) return [];
       const near = suggestFullName(
         key,
         steps.map(({ title }) => title),
@@ -94,28 +88,6 @@ function checkKeys(
             hint: "merge their settings",
           },
         ];
-  });
-}
-
-/** A number from before notes stopped counting could send a step to the wrong machine. */
-function checkRenumbered(
-  spec: RunbookSpec,
-  { file, steps, formerSteps = [] }: Runbook,
-): readonly Finding[] {
-  return spec.steps.flatMap(({ key, on, skip, mayFail, expect }): readonly Finding[] => {
-    const [was, is] = [formerSteps[Number(key) - 1], steps[Number(key) - 1]];
-    const matters = on !== undefined || skip || mayFail || expect.length > 0;
-    if (!matters || was === undefined || was.line === is?.line) return [];
-    if (is === undefined && !steps.some(({ line }) => line === was.line)) return [];
-    return [
-      {
-        code: "unknown-step",
-        path: ["steps", key],
-        at: "key",
-        message: `"${key}" is ambiguous: up to Firedrill 0.4, notes counted as steps, and it meant ${file}:${was.line}`,
-        hint: `name the step by its title or its block's name; see: firedrill validate ${file}`,
-      },
-    ];
   });
 }
 

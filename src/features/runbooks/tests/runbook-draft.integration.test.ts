@@ -12,8 +12,8 @@ import { loadRegistry } from "../../../app/registry.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { renderApprovable } from "../../../report/plan-text.ts";
 import { planDigest } from "../../../runner/plan/digest.ts";
-import { asV1 } from "../../../runner/plan/digest-v1.ts";
-import { makeRunPlan } from "../../../runner/plan/plan.ts";
+import { maskPlan } from "../../../runner/plan/mask-plan.ts";
+import { makePlan } from "../../../runner/plan/plan.ts";
 import { previewRun } from "../../../runner/plan/preview.ts";
 import type { Places } from "../../../targets/cluster/context.ts";
 import { memberLookup } from "../../../targets/cluster/places.ts";
@@ -71,7 +71,7 @@ test("a member that is known only by its endpoint is left to the guardian", () =
   expect(etcdWork({ op: "etcd.defrag", member: "m1" }, places)).toBeNull();
 });
 
-test("the approver sees and signs what people type, and an older approval still fits", async () => {
+test("the approver sees and signs what people type", async () => {
   const body = [
     fence("etcdctl  defrag cmd1", ""),
     fence("ls cmd2"),
@@ -81,13 +81,11 @@ test("the approver sees and signs what people type, and an older approval still 
     `## Rollback${fence("rm cmd7")}`,
   ];
   const request = await draft(body.join(""), { quotaBytes });
-  const make = (approvedPlan: string | null) =>
-    makeRunPlan({ ...request, approvedPlan }, request.target, signal);
-  const plan = await make(null);
+  const plan = maskPlan(
+    await makePlan(request.playbook, request.registry, request.target, 1, signal),
+  );
   const shown = renderApprovable(plan, "", null).match(/cmd\d|struck|printed|hunter2/g);
   expect(shown?.join(" ")).toBe("cmd1 cmd2 cmd3 cmd4 cmd5 cmd6 cmd7");
   const steps = plan.steps.map(({ runbookListings: _listings, ...step }) => step);
-  const older = planDigest(asV1({ ...plan, steps }));
-  expect(older).not.toBe(planDigest(plan));
-  expect(planDigest(await make(older))).toBe(older);
+  expect(planDigest({ ...plan, steps })).not.toBe(planDigest(plan));
 });

@@ -106,17 +106,3 @@ test.each([
   const { code, err } = await invokeCommand(captureIo(cwd), validate, ["a.md"]);
   expect([code, err.includes("unknown-command")]).toEqual([2, true]);
 });
-
-test.each([
-  ["a closing one", "## A\nLS## B\nLS## Cheat sheet\nLS", "3: { skip: true }", 0],
-  ["its title", "## Cheat sheet\nLS## A\nLS", "Cheat sheet: { skip: true }", 0],
-  ["a number that moved", "## Cheat sheet\nLS## A\nLS## B\nLS", "2: { on: victims }", 2],
-])("settings from when a cheat sheet was a step: %s", async (_name, text, setting, code) => {
-  const cwd = folderWith(text.replaceAll("LS", fence("etcdctl defrag")));
-  await invokeCommand(captureIo(cwd), init, ["--runbook", "a.md"]);
-  const path = join(cwd, "playbooks/a.yaml");
-  const draft = readFileSync(path, "utf8");
-  writeFileSync(path, draft.replace(/steps:\n(?: {8}.*\n)+/, `steps: { ${setting} }\n`));
-  const ended = await invokeCommand(captureIo(cwd), validate, []);
-  expect([ended.code, ended.err.includes("ambiguous")]).toEqual([code, code === 2]);
-});

@@ -1,15 +1,10 @@
 // The YAML of a playbook that drills a runbook.
 
 import type { Danger } from "../../../../core/planning/danger.ts";
-import {
-  commandBlocks,
-  type Runbook,
-  type RunbookStep,
-} from "../../../../core/runbook/document.ts";
+import { commandBlocks, type Runbook } from "../../../../core/runbook/document.ts";
 import { MACHINE_GROUPS, VALUE_SOURCES } from "../../../../core/runbook/settings.ts";
 import type { Environment } from "../../../../core/target/environment.ts";
 import { redact } from "../../../../util/redact.ts";
-import { matchesKey } from "../../core/steps.ts";
 import { findPlaceholders } from "../../placeholders.ts";
 import type { Clue, Fault } from "./fault.ts";
 
@@ -137,22 +132,14 @@ function valueLines(runbook: Runbook, { needsSnapshot }: Fault): readonly string
   ];
 }
 
-function stepLines({ steps, formerSteps = steps }: Runbook): readonly string[] {
-  // After a cheat sheet or notes, a number would be ambiguous.
-  const chooseKey = ({ number, title, line }: RunbookStep): string => {
-    const isUsable =
-      steps.filter((step) => matchesKey(step, title)).length === 1 &&
-      title === redact(title) &&
-      !title.includes("${{");
-    return isUsable && formerSteps[number - 1]?.line !== line ? quote(title) : String(number);
-  };
+function stepLines({ steps }: Runbook): readonly string[] {
   return [
     "# For --set by=firedrill, say where each step runs, such as { on: victims }.",
     `# Places: ${MACHINE_GROUPS.join(", ")}, or a list of machines.`,
     "steps:",
     ...steps.map(
       (step) =>
-        `  ${chooseKey(step)}: {} # ${redact(step.markedTitle ?? step.title)}${commandBlocks(step).length === 0 ? " (nothing to run)" : ""}`,
+        `  ${step.number}: {} # ${redact(step.markedTitle ?? step.title)}${commandBlocks(step).length === 0 ? " (nothing to run)" : ""}`,
     ),
   ];
 }

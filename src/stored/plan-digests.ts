@@ -1,11 +1,9 @@
 // The digests of plans up to 0.5, which covered their English. Approvals have signed them, so the
-// fields here never change. If you reword a sentence that they covered, turn it back in
-// `restoreWording`.
+// fields here never change. Such a plan opens and verifies, but no run matches it.
 
-import type { Plan, PlannedStep } from "../../core/plan.ts";
-import { describeImpact } from "../../core/planning/impact.ts";
-import { sha256 } from "../../util/digest.ts";
-import { stableStringify } from "../../util/json.ts";
+import type { Plan } from "../core/plan.ts";
+import { sha256 } from "../util/digest.ts";
+import { stableStringify } from "../util/json.ts";
 
 const PLAN_FIELDS = ["playbook", "parameters", "target", "seed", "supplied", "accept"] as const;
 const STEP_FIELDS = [
@@ -64,26 +62,4 @@ export function ruleDigestV1({
       ...(supplied && { supplied }),
     }),
   );
-}
-
-/** A live plan as 0.5 would have stored it. */
-export function asV1({ digestVersion: _version, suppliedParts: _parts, ...plan }: Plan): Plan {
-  const steps = plan.steps.map(({ operations: _operations, impact, ...step }) =>
-    // Its blast radius did not count the other faults that are in.
-    impact === undefined ? step : { ...step, blastRadius: describeImpact(impact) },
-  );
-  return { ...plan, steps };
-}
-
-/** The older form of a live plan that has the approved digest, or else the plan itself. */
-export function asApproved(plan: Plan, approved: string | null): Plan {
-  if (approved === null) return plan;
-  const v1 = asV1(plan);
-  const forms = [v1, { ...v1, steps: v1.steps.map(withoutListings) }];
-  return forms.find((form) => planDigestV1(form) === approved) ?? plan;
-}
-
-/** Plans up to 0.4 have no listings. Their approvals cover the runbook's hash. */
-function withoutListings({ runbookListings: _listings, ...step }: PlannedStep): PlannedStep {
-  return step;
 }
