@@ -264,9 +264,11 @@ test("a Chinese page is written beside the signed English one, which stays uncha
     "report.zh-CN.md",
   );
   // Another version cannot distinguish an edit from its own wording, and reports that.
-  expect(run.verify().notChecked).toContainEqual(
-    expect.stringMatching(/^report\.zh-CN\.md \(the run is from another Firedrill version/),
-  );
+  expect(run.verify()).toMatchObject({
+    ok: false,
+    unconfirmed: true,
+    firstProblem: expect.stringContaining("wrote report.zh-CN.md, and no checked signature"),
+  });
   await runCommand(render, [run.dir], run.root, {});
   expect(run.verify()).toMatchObject({ ok: true });
   expect(run.read("report.zh-CN.md").toString()).toMatch(HAN);
