@@ -1,4 +1,5 @@
 // Tests the multi-run commands on folders: index, diff, trend and the ledger commands.
+
 import {
   cpSync,
   mkdirSync,
@@ -17,6 +18,7 @@ import { restoredAfter, startedAs } from "../../test/support/index-entries.ts";
 import { unsafeCharacters } from "../../test/support/markup-check.ts";
 import { parseMetrics } from "../../test/support/metrics-check.ts";
 import { type CliResult, captureIo, invokeCommand } from "../../test/support/run-cli.ts";
+import { SAMPLES } from "../../test/support/sample-runs.ts";
 import type { Io } from "../app/io.ts";
 import { resolveRunFolder } from "../app/verify/verify.ts";
 import type { RunRecord } from "../core/records/record.ts";
@@ -33,7 +35,6 @@ import * as merge from "./commands/ledger/merge.ts";
 import * as verify from "./commands/ledger/verify.ts";
 
 const samples = fileURLToPath(new URL("../../test/fixtures/recorded/", import.meta.url));
-const fixtures = fileURLToPath(new URL("../../test/fixtures/runs/", import.meta.url));
 let cwd = "";
 beforeEach(() => {
   cwd = mkdtempSync(join(tmpdir(), "fd-history-"));
@@ -62,7 +63,7 @@ function folder(
 /** Copies two fixed runs, with their files rendered by the current code. */
 const copySamples = (): void => {
   const reports = join(cwd, "reports");
-  cpSync(fixtures, reports, { recursive: true });
+  cpSync(SAMPLES, reports, { recursive: true });
   for (const name of readdirSync(reports).filter((each) => each.startsWith("2026")))
     writeReports(join(reports, name));
 };

@@ -33,7 +33,7 @@ export interface Harm<Words = string> {
   readonly subject: string;
   /** Set for "broken-path". */
   readonly path?: ClientPath;
-  /** The components that had no leader, such as "kube-scheduler". From 0.7 on. */
+  /** The components that had no leader, such as "kube-scheduler". */
   readonly leaderless?: readonly string[];
   /** Id of the fault's step. Data is checked over the whole run, and has none. */
   readonly step?: string;

@@ -6,8 +6,7 @@ import { recordedText } from "./records/recorded.ts";
 export interface Limits {
   readonly limits: readonly string[];
   /**
-   * The same limits in the same order, as messages where Firedrill wrote the text. Absent up to
-   * 0.1.0, and if none is a message.
+   * The same limits in the same order, as messages where Firedrill wrote the text.0, and if none is a message.
    */
   readonly limitTexts?: readonly Text[] | undefined;
 }

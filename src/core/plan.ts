@@ -76,24 +76,23 @@ export interface PlannedStep {
   readonly rise?: Rise;
   /** The longest that the fault can last. Its timer fires then, and guards count this figure. */
   readonly deadlineMs: number;
-  /** Only for drills, and absent in plans up to 0.5. The next three fields put them in words. */
+  /** Only for drills. The next three fields put them in words. */
   readonly operations?: PlannedOperations;
   readonly breaks: readonly string[];
   readonly recovers: readonly string[];
   readonly undo: readonly string[];
-  /** Absent without an undo, and in older plans. Not part of the digest. */
+  /** Absent without an undo. Not part of the digest. */
   readonly autoUndo?: AutoUndo | "supervisor" | "person";
   /** Its timers also fire as soon as the runner is gone. Not part of the digest. */
   readonly undoesEarly?: true;
   /** For an undo step, the step that it undoes. */
   readonly undoes: string | null;
-  /** Only for drills, and absent in plans up to 0.5. */
+  /** Only for drills. */
   readonly impact?: Impact;
   /** The impact in words, e.g. "1 of 3 members down, quorum (2) kept". */
   readonly blastRadius: string;
   /**
-   * Nodes that it takes out of service, if any. Not part of the digest, so that older plans still
-   * match.
+   * Nodes that it takes out of service, if any. Not part of the digest.
    */
   readonly nodesDown?: readonly string[];
   /** Nodes that may stop reporting. Empty for a drain. */
@@ -115,7 +114,7 @@ export interface PlannedStep {
   /** Things that exist only on these nodes. Not part of the digest. */
   readonly stands?: readonly AtRisk[];
   readonly runbook?: PlannedRunbook;
-  /** Set if people follow it, except in plans up to 0.4. */
+  /** Set if people follow it. */
   readonly runbookListings?: readonly PlannedListing[];
   /** Where a reader may see other steps than Firedrill does. Not part of the digest. */
   readonly runbookDoubts?: readonly string[];
@@ -137,7 +136,6 @@ export function hitsWorker({ nodesDown = [], victims }: PlannedStep): boolean {
 export const DIGEST_VERSION = 2;
 
 export interface Plan {
-  /** Absent in plans up to 0.5. */
   readonly digestVersion?: typeof DIGEST_VERSION;
   readonly playbook: { readonly name: string; readonly sha256: string };
   readonly parameters: Readonly<Record<string, Json>>;
@@ -156,7 +154,7 @@ export interface Plan {
   readonly seed: number;
   /** The defaults that v2 added to the playbook, or had to leave out. */
   readonly suppliedParts?: readonly SuppliedPart[];
-  /** The same in words. Plans up to 0.5 have only these. */
+  /** The same in words. A stored plan may have only these. */
   readonly supplied?: readonly string[];
   /** Why defaults were left out. Not part of the digest, so that the reasons can be reworded. */
   readonly unwatched?: readonly string[];
@@ -165,11 +163,11 @@ export interface Plan {
   readonly workloadsDigest?: string;
   readonly steps: readonly PlannedStep[];
   /**
-   * Maximum duration of the run, including its undo. Absent in older plans. Not part of the digest.
+   * Maximum duration of the run, including its undo. Not part of the digest.
    */
   readonly longestMs?: number;
   /**
-   * Prerequisites of the operations besides the target. Absent in older plans. Not part of the
+   * Prerequisites of the operations besides the target. Not part of the
    * digest, since free space changes.
    */
   readonly needs?: readonly Need[];

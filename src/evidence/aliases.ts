@@ -35,7 +35,7 @@ function spell(index: number): string {
   return index < 26 ? letter : spell(Math.floor(index / 26) - 1) + letter;
 }
 
-/** Null unless the folder is a redacted copy from 0.7 on. The file is unsigned, so only letters count. */
+/** Null unless the folder is a redacted copy with aliases. The file is unsigned, so only letters count. */
 export function readAliases(dir: string): Aliases | null {
   const file = join(dir, REDACTION_FILE);
   const stored = existsSync(file) && ownField(parseJson(readFileSync(file, "utf8")), "clusters");
@@ -54,7 +54,19 @@ export function renderWithAliases<T>(
   language: Language,
   render: (data: T) => string,
 ): string {
-  if (aliases == null) return render(data);
+  return aliases == null
+    ? render(data)
+    : renderRenamed(aliases, language, (rename) => render(rename(data)));
+}
+
+/** Puts names in place of the tokens in plain data. */
+export type Rename = <T>(data: T) => T;
+
+export function renderRenamed(
+  aliases: Aliases,
+  language: Language,
+  render: (rename: Rename) => string,
+): string {
   const nameCluster = (letters: string): string => messageText(say`Cluster ${letters}`, language);
   const rename = (text: string): string =>
     text.replace(TOKEN, (token, digits: string) => {
@@ -65,8 +77,10 @@ export function renderWithAliases<T>(
     });
   // Histories are grouped by "TYPE:NAME", so that form stays until the page is written.
   const target = new RegExp(`\\b(cluster|local|kind|standalone):(${nameCluster("[A-Z]+")})`, "g");
-  return render(mapTexts(data, rename) as T).replace(target, (_all, type: string, name: string) =>
-    type === "cluster" ? name : messageText(say`${name} (${type})`, language),
+  return render(<T>(data: T) => mapTexts(data, rename) as T).replace(
+    target,
+    (_all, type: string, name: string) =>
+      type === "cluster" ? name : messageText(say`${name} (${type})`, language),
   );
 }
 

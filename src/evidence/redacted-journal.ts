@@ -1,11 +1,15 @@
 // Reads a redacted journal and checks each line against the original line digests, which the run's
 // signed SHA256SUMS covers.
+
 import type { RunEvent } from "../core/records/event.ts";
 import { isMarked, readRedactionMark } from "../core/records/redaction-mark.ts";
 import { CHAIN_START } from "../journal/journal.ts";
+import { upgradeEvent } from "../stored/events.ts";
 import { counted, type Message, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
+
+export const DIGESTS_FILE = "events.digests";
 
 export interface RedactedJournal {
   readonly events: readonly RunEvent[];
@@ -50,7 +54,7 @@ export function readRedactedJournal(text: string, digests: readonly string[]): R
       break;
     }
     if (readRedactionMark(value) !== null) redactedLines += 1;
-    events.push(value as unknown as RunEvent);
+    events.push(upgradeEvent(value as unknown as RunEvent));
   }
   if (problem === null && lines.length !== digests.length)
     problem = say`the journal has ${counted(lines.length, "line")}, but the digests file lists ${counted(digests.length, "digest")}`;

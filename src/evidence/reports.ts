@@ -1,16 +1,11 @@
 // Writes a run's derived files beside its journal. All of them can be rebuilt from events.jsonl and
 // are byte-identical when they are.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { createError, FiredrillError } from "../core/errors.ts";
-import { refuseCrlf } from "../core/line-ends.ts";
+import { createError } from "../core/errors.ts";
 import { RUNBOOK_FILE, writtenRunbook } from "../core/operations/results.ts";
-import type { RunEvent } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { featureFormats } from "../features/joined/formats.ts";
-import { readJournal } from "../journal/journal.ts";
-import { foldRun } from "../measure/fold/fold.ts";
-import { printRecord } from "../measure/fold/print-record.ts";
 import { csvLines } from "../report/run/csv.ts";
 import { renderCtrf } from "../report/run/ctrf.ts";
 import { renderHtml, renderMarkdown } from "../report/run/document.ts";
@@ -18,17 +13,16 @@ import { renderStepSummary } from "../report/run/github.ts";
 import { renderJunit } from "../report/run/junit.ts";
 import { LANGS } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
-import { ENGLISH, type Language, type Message, say, type Text } from "../text/say.ts";
+import { ENGLISH, type Language, say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
-import { version } from "../util/version.ts";
-import { REDACTION_FILE, readAliases, renderWithAliases } from "./aliases.ts";
-import { changesSealedFile, type Rerendered, readSealedDigests } from "./other-version.ts";
-import { digestsText, parseDigests, readRedactedJournal } from "./redacted-journal.ts";
-import { checkJournal } from "./verify/journal-check.ts";
+import { readAliases, renderRenamed } from "./aliases.ts";
+import { findOtherVersion, type Rerendered } from "./other-version.ts";
+import { type OpenedRun, readRunEvents, withRun } from "./read-run.ts";
+import { DIGESTS_FILE, digestsText } from "./redacted-journal.ts";
+import { SUMS_FILE } from "./sums.ts";
 
 /** Other users may read reports. */
 const REPORT_MODE = 0o644;
-export const DIGESTS_FILE = "events.digests";
 
 /** run.json first: everything else is derived from it. */
 const FILES = {
@@ -59,82 +53,24 @@ const RENDERERS: Readonly<Record<string, (record: RunRecord, language: Language)
 /** The formats that `renderAs` knows, and csv, which is made of samples rather than of a record. */
 export const FORMATS: readonly string[] = [...Object.keys(RENDERERS), "csv"];
 
-interface Events {
-  readonly events: readonly RunEvent[];
-  readonly head: string;
-  readonly problem: Message | null;
-}
-
-/**
- * The events of a run's folder, of a redacted copy too. Throws RUN_UNKNOWN when there is no
- * journal.
- */
-function readRunEvents(dir: string): Events {
-  const file = join(dir, "events.jsonl");
-  const read = existsSync(join(dir, REDACTION_FILE))
-    ? redactedEvents(dir, file)
-    : readJournal(file);
-  if (read.problem !== null) refuseCrlf(file, readFileSync(file));
-  return read;
-}
-
-function redactedEvents(dir: string, file: string): Events {
-  const digests = existsSync(join(dir, DIGESTS_FILE))
-    ? parseDigests(readFileSync(join(dir, DIGESTS_FILE), "utf8"))
-    : null;
-  return readRedactedJournal(readFileSync(file, "utf8"), digests ?? []);
-}
-
-/**
- * Folds the journal in a run's folder into its record, in English by default. Throws RUN_UNKNOWN
- * without a journal.
- */
-export function foldRunFolder(dir: string, language: Language = ENGLISH): RunRecord {
-  return fromEvents(dir, (read) => printRecord(fold(read), language));
-}
-
-/** An edited line can be valid JSON and still lack required fields. */
-function fromEvents<T>(dir: string, work: (read: Events) => T): T {
-  const read = readRunEvents(dir);
-  try {
-    return work(read);
-  } catch (error) {
-    if (read.problem === null || error instanceof FiredrillError) throw error;
-    throw createError(
-      "JOURNAL_DAMAGED",
-      say`the journal is damaged or incomplete: ${read.problem}`,
-      say`restore the journal from another copy of the run`,
-      error,
-    );
-  }
-}
-
-function fold({ events, head, problem }: Events): RunRecord<Text> {
-  return foldRun(events, { head, problem });
-}
-
 /**
  * Renders the run in a folder in one format. Machine-readable formats are always English. Throws
  * RUN_UNKNOWN without a journal.
  */
 export function renderRun(dir: string, format: string, language: Language): string {
   const spoken = LOCALIZED_FORMATS.has(format) ? language : ENGLISH;
-  return fromEvents(dir, (read) =>
-    renderFolder(dir, read, printRecord(fold(read), spoken), format, spoken),
-  );
+  return withRun(dir, (run) => renderFolder(run, run.print(spoken), format, spoken));
 }
 
 /** `renderAs`, except that a redacted copy's pages get names in place of its tokens. */
 function renderFolder(
-  dir: string,
-  read: Events,
+  run: OpenedRun,
   ...[record, format, language = ENGLISH]: Parameters<typeof renderAs>
 ): string {
-  const aliases = LOCALIZED_FORMATS.has(format) ? readAliases(dir) : null;
+  const aliases = LOCALIZED_FORMATS.has(format) ? readAliases(run.dir) : null;
   if (aliases === null) return renderAs(record, format, language);
-  // Folded again, because a record's sentences may have cut a token short.
-  return renderWithAliases(read, aliases, language, (named) =>
-    renderAs(printRecord(fold(named), language), format, language),
+  return renderRenamed(aliases, language, (rename) =>
+    renderAs(run.print(language, rename), format, language),
   );
 }
 
@@ -156,47 +92,43 @@ export function samplesCsv(dir: string): Iterable<string> {
  * translations that already exist. Throws RUN_UNKNOWN without a journal.
  */
 export function derivedFiles(dir: string): ReadonlyMap<string, string> {
-  return fromEvents(dir, (read) => renderDerivedFiles(dir, read, fold(read)));
+  return withRun(dir, (run) => renderDerivedFiles(run, run.print(ENGLISH)));
 }
 
 function renderDerivedFiles(
-  dir: string,
-  read: Events,
-  folded: RunRecord<Text>,
+  run: OpenedRun,
+  record: RunRecord,
   wanted: Language = ENGLISH,
 ): ReadonlyMap<string, string> {
-  const record = printRecord(folded);
   const files = Object.entries(FILES).map(
-    ([name, format]) => [name, renderFolder(dir, read, record, format)] as const,
+    ([name, format]) => [name, renderFolder(run, record, format)] as const,
   );
   const runbook = writtenRunbook(record.steps.flatMap(({ acts }) => acts));
   return new Map([
     ...files,
     ...(runbook === null ? [] : [[RUNBOOK_FILE, runbook] as const]),
-    [DIGESTS_FILE, digestsText(read.events, read.head)],
-    ...renderTranslations(dir, read, folded, wanted),
+    [DIGESTS_FILE, digestsText(run.events, run.head)],
+    ...renderTranslations(run, wanted),
   ]);
 }
 
 /** Expected contents of the translated reports that a folder already has, and of `wanted`. */
 function renderTranslations(
-  dir: string,
-  read: Events,
-  folded: RunRecord<Text>,
+  run: OpenedRun,
   wanted: Language,
 ): readonly (readonly [name: string, content: string])[] {
   return LANGS.flatMap((lang) => {
     const existing = TRANSLATED.filter(
       (format) =>
         lang !== "en" &&
-        (lang === wanted.lang || existsSync(join(dir, `report.${lang}.${format}`))),
+        (lang === wanted.lang || existsSync(join(run.dir, `report.${lang}.${format}`))),
     );
     if (existing.length === 0) return [];
     const language = LANGUAGES[lang];
-    const record = printRecord(folded, language);
+    const record = run.print(language);
     return existing.map(
       (format) =>
-        [`report.${lang}.${format}`, renderFolder(dir, read, record, format, language)] as const,
+        [`report.${lang}.${format}`, renderFolder(run, record, format, language)] as const,
     );
   });
 }
@@ -206,25 +138,21 @@ function renderTranslations(
  * so they rebuild byte for byte in any locale.
  */
 export function writeReports(dir: string): RunRecord {
-  const { record, files } = fromEvents(dir, (read) => {
-    const folded = fold(read);
-    return { record: printRecord(folded), files: renderDerivedFiles(dir, read, folded) };
+  return withRun(dir, (run) => {
+    const record = run.print(ENGLISH);
+    for (const [name, content] of renderDerivedFiles(run, record))
+      writeFileAtomic(join(dir, name), content, REPORT_MODE);
+    return record;
   });
-  for (const [name, content] of files) writeFileAtomic(join(dir, name), content, REPORT_MODE);
-  return record;
 }
 
-/** Today's reports of a run whose folder another version sealed. Null for any other run. */
+/** Today's reports of a run whose reports another version wrote. Null for any other run. */
 export function rerenderStoredRun(dir: string, language: Language): Rerendered | null {
-  const sealed = readSealedDigests(dir);
-  const { toolVersion, seals } = checkJournal(readFileSync(join(dir, "events.jsonl")));
-  // Once `recover` has added to the journal, the sealed reports are outdated.
-  const isOutdated = seals.slice(0, -1).some(({ digest }) => digest === sealed.get("events.jsonl"));
-  if (toolVersion === version() || sealed.size === 0 || isOutdated) return null;
-  return fromEvents(dir, (read) => {
-    const folded = fold(read);
-    const files = renderDerivedFiles(dir, read, folded, language);
-    return changesSealedFile(sealed, files) ? { files, verdict: folded.verdict } : null;
+  return withRun(dir, (run) => {
+    const hasReports = ["run.json", SUMS_FILE].some((name) => existsSync(join(dir, name)));
+    if (!hasReports || findOtherVersion(dir, run.events) === null) return null;
+    const files = renderDerivedFiles(run, run.print(ENGLISH), language);
+    return { files, verdict: run.print(language).verdict };
   });
 }
 
@@ -234,12 +162,12 @@ export function rerenderStoredRun(dir: string, language: Language): Rerendered |
  */
 export function writeTranslated(dir: string, language: Language): RunRecord | null {
   if (language.lang === "en") return null;
-  return fromEvents(dir, (read) => {
-    const record = printRecord(fold(read), language);
+  return withRun(dir, (run) => {
+    const record = run.print(language);
     for (const format of TRANSLATED)
       writeFileAtomic(
         join(dir, `report.${language.lang}.${format}`),
-        renderFolder(dir, read, record, format, language),
+        renderFolder(run, record, format, language),
         REPORT_MODE,
       );
     return record;

@@ -20,6 +20,7 @@ import {
 import { dirname, join } from "node:path";
 import { createError, FiredrillError } from "../core/errors.ts";
 import type { EventBody, RunEvent } from "../core/records/event.ts";
+import { upgradeEvent } from "../stored/events.ts";
 import { type Message, say } from "../text/say.ts";
 import { monoMs, wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
@@ -279,7 +280,7 @@ export function readJournal<Event = RunEvent>(file: string): JournalRead<Event> 
       problem = say`line ${events.length + 1} breaks the journal's hash chain`;
       break;
     }
-    events.push(event as unknown as RunEvent);
+    events.push(upgradeEvent(event as unknown as RunEvent));
     head = sha256(text);
     offset = end + 1;
   }

@@ -14,9 +14,9 @@ export interface LedgerEntry {
   readonly run: string;
   readonly playbook: string;
   readonly target: string;
-  /** The backup, database or service. Absent if there is none or it is unknown, and up to 0.3. */
+  /** The backup, database or service. Absent if there is none or it is unknown. */
   readonly subject?: string;
-  /** Ids of the playbook's drills, for an attempt without a folder. Absent up to 0.4. */
+  /** Ids of the playbook's drills, for an attempt without a folder. */
   readonly drills?: readonly string[];
   readonly operator: string;
   /** Only on "closed" entries. */
@@ -26,7 +26,7 @@ export interface LedgerEntry {
   /** Digest of the run's last journal line, when it has a journal. */
   readonly journalHead: string | null;
   readonly prev: string;
-  /** Prevents guessing the line's names from its digest. Absent up to 0.7. */
+  /** Prevents guessing the line's names from its digest. */
   readonly salt?: string;
 }
 

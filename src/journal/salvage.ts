@@ -17,7 +17,7 @@ import { CHAIN_START, continueJournal, type Journal, readJournal } from "./journ
 
 export interface JournalFiles {
   readonly journal: string;
-  /** Absent for a run from another machine, and up to 0.7. */
+  /** Absent for a run from another machine. */
   readonly journalCopy?: string | undefined;
 }
 

@@ -9,7 +9,6 @@ import {
   FAILED,
   heldRequests,
   intent,
-  OLDEST_RULES,
   RPO_0,
   RTO_5S,
   row,
@@ -43,12 +42,6 @@ test("too few requests are inconclusive; a stored run keeps its outcome and gets
   expect(fold({ rows, started: { objectives: [share(0.99)] } }).verdict).toEqual(
     mentions("Inconclusive", ...why),
   );
-  expect(fold({ rows, started: { rules: OLDEST_RULES, objectives: [share(0.99)] } })).toMatchObject(
-    {
-      outcome: "passed",
-      verdict: mentions(...why),
-    },
-  );
   expect(fold({ rows, started: { objectives: [share(0.95)] } }).outcome).toBe("passed");
 });
 
@@ -69,7 +62,11 @@ function twoFaults(breaks: readonly Op[], firstLimitMs: number): CrashOptions {
   const loss: ObjectiveSpec = { ...RPO_0, promise: { kind: "rpo-time", limitMs: 30_000 } };
   return {
     started: {
-      objectives: [rto(firstLimitMs), { ...rto(60_000), id: "restored", step: "Second" }, loss],
+      objectives: [
+        { ...rto(firstLimitMs), step: "s1" },
+        { ...rto(60_000), id: "restored", step: "Second" },
+        loss,
+      ],
     },
     behave: (dueMs) =>
       (dueMs < 20_000 ? heldRequests(10_000, 12_000) : heldRequests(28_000, 31_000))(dueMs),

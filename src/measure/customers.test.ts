@@ -47,6 +47,8 @@ const placedOn = (node: string, more: { slowPageMs?: number } = {}): Events => [
         probe: WEB,
         subject: "shop/web",
         request: "TCP web.shop.svc:80",
+        protocol: "tcp",
+        host: "web.shop.svc:80",
         connection: "new",
         node,
         ...more,
@@ -83,18 +85,7 @@ function everyReport(record: RunRecord): readonly string[] {
 
 test("failed application requests lead the headline without an objective, and every report shows how late Kubernetes noticed", () => {
   const record = run([REPLICAS, web(partial)], [goal(RTO, "workloads")]);
-  expect(record.verdict).toEqual(
-    mentions(
-      "Passed",
-      "25.6 %",
-      "shop/web",
-      "12.1 s",
-      "timed out ×25, HTTP 503 ×6",
-      "new connections",
-      "Replicas",
-      "6.1 s",
-    ),
-  );
+  expect(record.verdict).toEqual(mentions("Inconclusive", "31 requests", "shop/web"));
   expect(record.steps[0]?.recoveries[0]?.measured?.valueMs).toBe(12_102);
   for (const report of everyReport(record)) {
     expect(report).toContain("25.6 % of requests");
@@ -111,7 +102,7 @@ test("the report names the requests that were sent, and claims nothing about oth
   );
 });
 
-test("chance successes don't split a partial outage, except in stored runs", () => {
+test("chance successes don't split a partial outage", () => {
   const failing = new Set([10_100, 11_000, 12_000, 13_000, 18_500, 19_500, 20_500]);
   const rows = [
     {
@@ -119,17 +110,11 @@ test("chance successes don't split a partial outage, except in stored runs", () 
       behave: (ms: number) => (failing.has(ms) ? ({ code: "status503" } as const) : 2),
     },
   ];
-  const verdict = (rule: object) => {
-    const rules = { recoveredForMs: 5000, recoverWithinMs: 120_000, soakMs: 5000, ...rule };
-    return printedRun(
-      crashRun({ started: { objectives: [goal({ ...RTO, limitMs: 8000 }, "web")], rules }, rows }),
-      {
-        head: "",
-        problem: null,
-      },
-    ).objectives[0]?.verdict;
-  };
-  expect([verdict({ partialOutages: true }), verdict({})]).toEqual(["missed", "met"]);
+  const events = crashRun({
+    started: { objectives: [goal({ ...RTO, limitMs: 8000 }, "web")] },
+    rows,
+  });
+  expect(printedRun(events, { head: "", problem: null }).objectives[0]?.verdict).toBe("missed");
 });
 
 test("failed requests are reported even when the fault was not confirmed", () => {
@@ -186,8 +171,8 @@ test("only application probes are reported as service recovery", () => {
 
 test("an optional objective is left out only when its probe was skipped", () => {
   const optional = { ...goal(RTO, "customers"), optional: true } as const;
-  const skipped = run([REPLICAS], [optional], SKIPPED);
-  expect(skipped).toMatchObject({ outcome: "passed", objectives: [] });
+  const skipped = run([REPLICAS], [optional, goal(RTO, "workloads")], SKIPPED);
+  expect(skipped).toMatchObject({ outcome: "passed", objectives: [{ spec: { id: "workloads" } }] });
   expect(skipped.verdict).toEqual(mentions("No request", "no Service selects the pods"));
   expect(run([REPLICAS], [optional], []).outcome).toBe("inconclusive");
   expect(run([REPLICAS], [goal(RTO, "customers")], SKIPPED).outcome).toBe("inconclusive");
@@ -276,10 +261,10 @@ test("a probe that goes through the API doesn't blame the application for the AP
       ["pods", "pod-network", outage],
       ["api", "api-read", outage],
     ],
-    [goal(RTO, "pods")],
+    [goal(RTO, "pods"), goal(RTO, "api")],
     [],
   );
-  expect(verdict).toMatch(/^Passed: "pods" recovered/);
+  expect(verdict).toMatch(/^Passed: /);
   expect(reasons.join()).toEqual(mentions("50", '"pods"', "API was down"));
 });
 

@@ -41,10 +41,6 @@ export interface EpisodeQuery {
   readonly holdMs: number;
   /** Outages closer together than this are merged, even if service held between them. */
   readonly joinMs?: number;
-  /** A partial outage that is followed by less than a hold window counts as still going on. */
-  readonly partialToEnd?: boolean;
-  /** See `rules` of `run.started`. */
-  readonly requestTime?: boolean;
   /**
    * Replicas that go missing before this time were lost with the fault; Kubernetes only noticed
    * late.
@@ -83,9 +79,9 @@ export function traceCourse(question: EpisodeQuery, reading: Reading): Course {
 /** Whether requests had been failing on and off, and the last few just happened to succeed. */
 function endsByChance(
   { fromMs, toMs }: Episode,
-  { partialToEnd, joinMs = 0, holdMs, endMs, untilMs }: EpisodeQuery,
+  { joinMs = 0, holdMs, endMs, untilMs }: EpisodeQuery,
 ): boolean {
-  if (partialToEnd !== true || toMs === null || endMs === untilMs) return false;
+  if (toMs === null || endMs === untilMs) return false;
   return toMs - fromMs >= holdMs && endMs - toMs < Math.min(joinMs, holdMs);
 }
 

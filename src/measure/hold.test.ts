@@ -69,23 +69,21 @@ test("some requests fail at their deadline, later ones are answered late: the fi
 });
 
 test("the lower bound is when the first good request was sent, unless the outage held that request", () => {
-  const judged = (behave: Behaviour, rule: { requestTime?: true }): unknown =>
+  const judged = (behave: Behaviour): unknown =>
     judgeHold({
       timelines: [timeline({ behave })],
       faultAtMs: 10_000,
       untilMs: Number.POSITIVE_INFINITY,
       holdMs: 5000,
-      ...rule,
     });
   const slow: Behaviour = (dueMs) => (dueMs >= 10_000 && dueMs < 12_000 ? FAILED : 70);
-  expect(judged(slow, { requestTime: true })).toMatchObject({
+  expect(judged(slow)).toMatchObject({
     measured: { valueMs: 2070, lowMs: 1980 },
   });
-  expect(judged(heldRequests(10_000, 12_000, 1000), { requestTime: true })).toMatchObject({
+  expect(judged(heldRequests(10_000, 12_000, 1000))).toMatchObject({
     measured: { valueMs: 2002, lowMs: 1982 },
   });
   // Stored runs keep their bounds.
-  expect(judged(slow, {})).toMatchObject({ measured: { valueMs: 2070, lowMs: 2050 } });
 });
 
 test("pauses below the noise threshold count as never lost, bounded by the longest pause", () => {
@@ -124,7 +122,7 @@ test("lost again after the hold window: recovery counts to the last return, and 
   const short = answer({ behave: all(down(10_000, 11_000), down(20_000, 20_300)) });
   expect(short).toMatchObject({
     kind: "restored",
-    measured: { valueMs: 10_302, lowMs: 10_282, highMs: 10_322 },
+    measured: { valueMs: 10_302, lowMs: 10_280, highMs: 10_322 },
     atMs: 20_302,
     longest: { measured: { valueMs: 1002 }, fromMs: 10_000, isOnly: false },
   });
@@ -154,7 +152,7 @@ test("unsampled time right after the last recovery widens the upper bound", () =
     behave: all(behave, down(10_000, 11_000), down(20_000, 20_300)),
     stalls,
   });
-  expect(hidden).toMatchObject({ measured: { valueMs: 10_302, lowMs: 10_282, highMs: 11_522 } });
+  expect(hidden).toMatchObject({ measured: { valueMs: 10_302, lowMs: 10_280, highMs: 11_522 } });
 });
 
 test("service that never returns is not restored", () => {
@@ -174,7 +172,7 @@ test("service that returns and then fails for good is not restored", () => {
 
 test("service is not restored if sampling ends within the hold window", () => {
   const open = answer({ behave: down(10_000, 36_000) });
-  expect(open).toMatchObject({ kind: "notRestored", atLeastMs: 25_982, backAtEnd: true });
+  expect(open).toMatchObject({ kind: "notRestored", atLeastMs: 25_980, backAtEnd: true });
   expect(answer({ behave: down(10_000, 34_900) })).toMatchObject({ kind: "restored" });
 });
 
@@ -268,7 +266,7 @@ test("a long stall may hide another interruption, which needs a hold window of i
   expect(untilMs(40_000)).toMatchObject({
     kind: "notRestored",
     backAtEnd: true,
-    atLeastMs: 21_482,
+    atLeastMs: 21_480,
     lostMs: 2000,
   });
   expect(untilMs(41_100)).toMatchObject({

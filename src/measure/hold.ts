@@ -261,12 +261,8 @@ function minDowntime(question: EpisodeQuery): number {
  * Latency of the first good request after failures, since service may have been back when it was
  * sent. 0 if it took so long that the outage itself must have held it.
  */
-function requestMs(
-  { timelines, requestTime }: EpisodeQuery,
-  answeredMs: number,
-  everyMs: number,
-): number {
-  const failedMs = requestTime === true ? lastFailureMs(timelines, answeredMs) : null;
+function requestMs({ timelines }: EpisodeQuery, answeredMs: number, everyMs: number): number {
+  const failedMs = lastFailureMs(timelines, answeredMs);
   const tookMs = failedMs === null ? 0 : answeredMs - failedMs - everyMs;
   return tookMs > 0 && tookMs <= outageThresholdMs(everyMs) ? tookMs : 0;
 }

@@ -139,7 +139,6 @@ function failuresWithApi(
   { series: { type, deadlineMs }, failedDueMs }: Timeline,
   evidence: Evidence,
 ): number {
-  // Journals up to 0.3 don't record whether a port was in fact forwarded.
   if (probeTraits(type).apiDetour === undefined) return 0;
   const down = mergeSpans(
     layerTimelines(evidence, "api").flatMap(({ outages, untilMs }) =>

@@ -1,20 +1,14 @@
 // The error bounds of a loss, and the verdict on each side of them.
 import { describe, expect, test } from "vitest";
 import {
-  ALWAYS_UP,
   act,
   at,
-  dataLedgerChecked,
   firstIntent,
-  foldCrash,
   judgeOne,
   objective,
   otherFault,
-  probeRows,
-  rto,
 } from "../../test/support/judged-run.ts";
-import { OLDEST_RULES, RPO_0, SENTINEL_OK, type Timed } from "../../test/support/synthetic-run.ts";
-import type { ObjectiveSpec } from "../core/objective.ts";
+import { RPO_0, SENTINEL_OK, type Timed } from "../../test/support/synthetic-run.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { SentinelCheck } from "../core/records/event.ts";
 
@@ -152,21 +146,3 @@ describe("when the first write is lost too, the snapshot's age decides", () => {
     expect(judge(9000, []).verdict).toBe("inconclusive");
   });
 });
-
-test.each<[string, ObjectiveSpec[], boolean]>([
-  ["an RPO for all stores", [rto(5000), within(5000)], true],
-  ["an RPO that names no ledger", [{ ...within(5000), probes: ["etcd-write"] }], true],
-  ["an RPO of a ledger", [{ ...within(5000), probes: ["rows"] }], false],
-  ["a missed RPO", [rto(5000), within(1)], false],
-])(
-  "a stored run that lost etcd's first write, with %s, has a caveat: %#",
-  (_name, objectives, hasCaveat) => {
-    const { reasons } = foldCrash({
-      started: { objectives, rules: OLDEST_RULES },
-      rows: probeRows({ "command-ledger rows": ALWAYS_UP }),
-      data: { ...LOST, lostExamples: [1] },
-      more: [dataLedgerChecked()],
-    });
-    expect(reasons.join().includes("may be far larger")).toBe(hasCaveat);
-  },
-);

@@ -40,6 +40,6 @@ export function lostFirstWrite(data: SentinelCheck | DataLedgerCheck): boolean {
   if (!data.complete || data.lost === 0) return false;
   if ("numbers" in data)
     return Number.parseInt(data.numbers.lost, 10) === Number.parseInt(data.numbers.acked, 10);
-  // Runs up to 0.3 have only the numbers of the lost writes, which start at 1.
+  // Test writes are numbered from 1.
   return data.firstLost === true || data.lostExamples[0] === 1;
 }

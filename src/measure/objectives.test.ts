@@ -17,7 +17,6 @@ import {
   type CrashOptions,
   down,
   NOT_SAMPLED,
-  OLDEST_RULES,
   RPO_0,
   row,
   SENTINEL_OK,
@@ -27,6 +26,7 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Reach } from "../core/records/reach.ts";
 import { boundWindows, judgeObjective, tooFewRequests } from "./objectives.ts";
 import type { Evidence, FaultWindow } from "./recovery.ts";
+import { NO_SENTINEL } from "./rpo.ts";
 
 const blind =
   (fromMs: number, toMs: number): Behaviour =>
@@ -82,9 +82,6 @@ describe("an RTO", () => {
       dueMs >= 10_000 && dueMs < 35_000 && dueMs % 10_000 <= 3000 && dueMs % 1000 === 0;
     const rows = probeRows({ http: (dueMs) => (fails(dueMs) ? { code: "deadline" } : 2) });
     expect(judgeOne(rto(5000), { rows, untilMs: 60_000 }).verdict).toBe("missed");
-    expect(
-      judgeOne(rto(5000), { rows, untilMs: 60_000, started: { rules: OLDEST_RULES } }).verdict,
-    ).toBe("met");
   });
 
   test.each<[string, CrashOptions, string]>([
@@ -231,8 +228,8 @@ describe("an objective judges", () => {
     ["the step that it names", rto(1000, { step: "Other" }), [], "missed"],
     ["the step with its id", rto(1000, { step: "s9" }), [], "missed"],
     ["nothing if that step never ran", rto(1000, { step: "Third" }), [], "inconclusive"],
-    ["the first fault", rto(1000), [], "met"],
-    ["the first fault that has victims", rto(1000), [firstIntent({ victims: [] })], "missed"],
+    ["every fault", rto(1000), [], "missed"],
+    ["only the step that it names", rto(1000, { step: "s1" }), [], "met"],
     ["requests across all faults", failedRequests(0), [], "missed"],
     ["requests of one step", failedRequests(0, { step: "s1" }), [], "met"],
   ])("%s", (_name, spec, more, verdict) => {
@@ -296,7 +293,6 @@ describe("a fault that proves nothing", () => {
     ["hit a watched pod", { lost: [] }, {}, "met"],
     ["hit none", MISSED, {}, "inconclusive"],
     ["hit the control plane instead", { ...MISSED, hitsControlPlane: true }, {}, "met"],
-    ["hit none in a stored run", MISSED, { rules: OLDEST_RULES }, "met"],
   ])("replicas stayed ready, and the fault %s", (_name, reach, started, verdict) => {
     const options = {
       rows: probeRows({ "workload-ready": ALWAYS_UP }),
@@ -310,7 +306,6 @@ describe("a fault that proves nothing", () => {
 
 const [, CALM] = measureCrash();
 const [WINDOW = some<FaultWindow>({})] = CALM.windows;
-const NO_WRITES = { check: null, everyMs: null, proofs: [] };
 
 /** "read" breaks nothing, "net" has no victim, and the others have one. */
 function withWindows(ids: string, evidence: Evidence = CALM): Evidence {
@@ -328,18 +323,16 @@ function withWindows(ids: string, evidence: Evidence = CALM): Evidence {
   return { ...evidence, windows };
 }
 
-test.each<[ObjectiveSpec, string, boolean, string]>([
-  [rto(1), "", true, ""],
-  [rto(1), "read read2", true, "read"],
-  [rto(1), "read net", false, "net"],
-  [rto(1), "read net a b", false, "a"],
-  [failedRequests(0), "read net a read2 b", false, "a b"],
-  [rto(1), "read net a b", true, "net a b"],
-  [rto(1, { step: "b" }), "a b", true, "b"],
-  [rto(1, { step: "Step b" }), "a b", true, "b"],
-  [rto(1, { step: "c" }), "a b", true, ""],
-])("the faults that an objective binds (%#)", (spec, ids, isV2, bound) => {
-  const windows = boundWindows(spec, { ...withWindows(ids), isV2 });
+test.each<[ObjectiveSpec, string, string]>([
+  [rto(1), "", ""],
+  [rto(1), "read read2", "read"],
+  [rto(1), "read net", "net"],
+  [rto(1), "read net a b", "net a b"],
+  [rto(1, { step: "b" }), "a b", "b"],
+  [rto(1, { step: "Step b" }), "a b", "b"],
+  [rto(1, { step: "c" }), "a b", ""],
+])("the faults that an objective binds (%#)", (spec, ids, bound) => {
+  const windows = boundWindows(spec, withWindows(ids));
   expect(windows.map(({ stepId }) => stepId)).toEqual(bound.split(" ").filter(Boolean));
 });
 
@@ -350,7 +343,7 @@ test.each<[ObjectiveSpec, string, RegExp | null]>([
   [failedRequests(0), "a b", /1 later fault$/],
   [RPO_0, "read a b", /^over the run's 2 faults$/],
 ])("only one of several faults is named (%#)", (spec, ids, fault) => {
-  const result = judgeObjective(spec, withWindows(ids), NO_WRITES);
+  const result = judgeObjective(spec, withWindows(ids), NO_SENTINEL);
   expect("fault" in result).toBe(fault !== null);
   expect(inEnglish(result.fault)).toEqual(fault && expect.stringMatching(fault));
 });
@@ -425,7 +418,7 @@ test.each<[string, ObjectiveSpec, Evidence, string | undefined, RegExp]>([
     /^Service had not.*\)\.$/,
   ],
 ])("the subject of a recovery of %s", (_name, spec, evidence, subject, because) => {
-  const result = judgeObjective(spec, evidence, NO_WRITES);
+  const result = judgeObjective(spec, evidence, NO_SENTINEL);
   expect([result.subject, inEnglish(result.because)]).toEqual([
     subject,
     expect.stringMatching(because),
@@ -439,7 +432,7 @@ test.each<[Partial<FaultWindow>, string]>([
   [{ repairsAtMs: [10_001], isFault: false }, "kept working"],
 ])("a fault with %j may be too short to show that writes kept working", (more, words) => {
   const evidence = { ...CALM, windows: [{ ...WINDOW, ...more }] };
-  expect(inEnglish(judgeObjective(rto(9000), evidence, NO_WRITES).because)).toContain(words);
+  expect(inEnglish(judgeObjective(rto(9000), evidence, NO_SENTINEL).because)).toContain(words);
 });
 
 const GAP = blind(20_000, 21_000);
@@ -450,7 +443,7 @@ test.each<[string, Parameters<typeof probeRows>[0], number | undefined]>([
   ["both", { "service a": GAP, "http b": GAP }, 1000],
 ])("samples that %s lost show a busy machine for %i ms", (_name, probes, lostMs) => {
   for (const spec of [failedRequests(0), rto(700)]) {
-    const result = judgeObjective(spec, measured(probes), NO_WRITES);
+    const result = judgeObjective(spec, measured(probes), NO_SENTINEL);
     expect([result.verdict, result.lostMs]).toEqual(["inconclusive", lostMs]);
   }
 });

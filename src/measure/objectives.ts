@@ -194,16 +194,11 @@ export function objectiveWindow(
 }
 
 /** All faults that an objective judges. Requests are counted from its first fault on. */
-export function boundWindows(
-  spec: ObjectiveSpec,
-  { windows, isV2 }: Evidence,
-): readonly FaultWindow[] {
+export function boundWindows(spec: ObjectiveSpec, { windows }: Evidence): readonly FaultWindow[] {
   const first = objectiveWindow(spec, windows);
   if (first === undefined) return [];
   if (spec.step !== null || !first.isFault) return [first];
-  const faults = windows.filter(({ isFault }) => isFault);
-  if (isV2) return faults;
-  return countsRequests(spec.promise) ? faults.slice(faults.indexOf(first)) : [first];
+  return windows.filter(({ isFault }) => isFault);
 }
 
 function judgeThreshold(

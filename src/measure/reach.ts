@@ -9,7 +9,6 @@ import {
 } from "../core/records/nodes/node-data.ts";
 import { describeLost, type LostWorkload, type Reach } from "../core/records/reach.ts";
 import type { ObjectiveResult, RunRecord } from "../core/records/record.ts";
-import { hasRule } from "../core/records/rules.ts";
 import { storedEnglish } from "../text/layout.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
@@ -49,13 +48,7 @@ export function requireWatchedPods(
   const isCalmRedundancy = recovery === "redundancyRestored" && result.unseen === true;
   const isSampled = isShare || recovery === "serviceRestored" || isCalmRedundancy;
   const window = objectiveWindow(spec, evidence.windows);
-  if (
-    !hasRule(collected.run.rules, "watchedPodsHit") ||
-    verdict !== "met" ||
-    !isSampled ||
-    window === undefined
-  )
-    return result;
+  if (verdict !== "met" || !isSampled || window === undefined) return result;
   const probes = pickTimelines(evidence, spec.probes).timelines.map(({ series }) => series);
   const isCalm =
     isCalmRedundancy ||

@@ -11,7 +11,7 @@ import { declaredProbe, type ProbePlaced, type ProbeSkipped } from "../core/reco
 import type { EventBody } from "../core/records/event.ts";
 import type { Measured, Recovery } from "../core/records/record.ts";
 import { recordedText } from "../core/records/recorded.ts";
-import { hasRule, type Rules } from "../core/records/rules.ts";
+import type { RunStarted } from "../core/records/run-started.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { type Intervention, wasFailingAt } from "./credit/interventions.ts";
@@ -92,8 +92,7 @@ export interface Evidence extends ProbeNaming {
     readonly isAll: boolean;
   } | null;
   readonly recoveredForMs: number;
-  readonly rules: Rules;
-  readonly isV2: boolean;
+  readonly rules: RunStarted["rules"];
   /** End of the run, ms since its start. */
   readonly endMs: number;
 }
@@ -210,8 +209,7 @@ function fromSpares(
   const time = (timelines: readonly Timeline[]): RecoveryFinding =>
     fromProbes("redundancyRestored", window, timelines, evidence);
   const finding = time(spares);
-  if (!hasRule(evidence.rules, "replicasInRedundancy") || finding.status !== "measured")
-    return finding;
+  if (finding.status !== "measured") return finding;
   const replicas = [...evidence.timelines.values()].filter(({ series }) =>
     isReplicasProbe(series.type),
   );
@@ -279,11 +277,10 @@ export function describeMissingSamples(probes: readonly string[]): Text {
 export function holdQuery(
   window: FaultWindow,
   timelines: readonly Timeline[],
-  { rules, isV2, probeNames }: Evidence,
+  { rules, probeNames }: Evidence,
 ): HoldQuery {
   const { faultAtMs, untilMs, takesPods, interventions } = window;
   const span = { fromMs: faultAtMs, toMs: untilMs };
-  const isNoticedLate = takesPods && hasRule(rules, "replicasFromFault");
   return {
     timelines,
     probeNames,
@@ -291,10 +288,8 @@ export function holdQuery(
     untilMs,
     ...(window.endsAtRollback && { endsAtRollback: true }),
     holdMs: rules.recoveredForMs,
-    joinMs: hasRule(rules, "partialOutages") ? chanceMs(timelines, span, isV2) : 0,
-    partialToEnd: hasRule(rules, "partialToEnd"),
-    requestTime: hasRule(rules, "requestTime"),
-    noticedUntilMs: isNoticedLate ? (interventions[0]?.atMs ?? untilMs) : faultAtMs,
+    joinMs: chanceMs(timelines, span, true),
+    noticedUntilMs: takesPods ? (interventions[0]?.atMs ?? untilMs) : faultAtMs,
   };
 }
 

@@ -2,13 +2,7 @@ import { expect, test } from "vitest";
 import { ALWAYS_UP, objective, probeRows } from "../../test/support/judged-run.ts";
 import { mentions } from "../../test/support/message-values.ts";
 import { inEnglish, measureCrash, some } from "../../test/support/run-facts.ts";
-import {
-  all,
-  type Behaviour,
-  down,
-  NOT_SAMPLED,
-  OLDEST_RULES,
-} from "../../test/support/synthetic-run.ts";
+import { all, type Behaviour, down, NOT_SAMPLED } from "../../test/support/synthetic-run.ts";
 import type { RequestThreshold } from "../core/objective.ts";
 import type { Evidence, FaultWindow } from "./recovery.ts";
 import {
@@ -76,7 +70,6 @@ function ask(
 }
 
 const EARLY = { untilMs: 20_000 };
-const STORED = { evidence: { rules: OLDEST_RULES } };
 
 test.each<[RequestThreshold, string, string, number | null, Variation?]>([
   [count(3), "up flaky", "met", 3],
@@ -95,8 +88,7 @@ test.each<[RequestThreshold, string, string, number | null, Variation?]>([
   [availability(0.991), "flaky", "missed", 0.99],
   [availability(0.99), "unsure", "inconclusive", 289 / 290],
   [availability(0.999), "up", "inconclusive", 1],
-  [availability(0.999), "up", "met", 1, STORED],
-  [count(300), "up", "inconclusive", 0, STORED],
+  [count(300), "up", "inconclusive", 0],
   [latency(50, 50), "slow", "met", 50],
   [latency(50, 49), "slow", "missed", 50],
   [latency(99.5, 50), "flaky", "missed", null],

@@ -3,7 +3,6 @@
 import type { ObjectiveSpec, RequestThreshold } from "../core/objective.ts";
 import { isReplicasProbe } from "../core/probe-traits.ts";
 import { isApplicationProbe } from "../core/records/customers.ts";
-import { hasRule } from "../core/records/rules.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -61,10 +60,7 @@ export function judgeRequests(question: RequestQuery): Judged {
       ? found.maxFailed <= promise.limit
       : found.lowShare >= goodShare(promise)
   ) {
-    const few =
-      hasRule(evidence.rules, "enoughRequests") || promise.kind !== "availability"
-        ? findShortfall(question)
-        : null;
+    const few = findShortfall(question);
     if (few === null) return { ...judged, verdict: "met", because: sentence(fact) };
     return {
       ...judged,

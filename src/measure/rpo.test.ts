@@ -3,22 +3,14 @@ import { expect, test } from "vitest";
 import { objective } from "../../test/support/judged-run.ts";
 import { mentions } from "../../test/support/message-values.ts";
 import { printedRun } from "../../test/support/printed-run.ts";
-import { inEnglish, runWith, some } from "../../test/support/run-facts.ts";
-import {
-  crashRun,
-  intent,
-  OLDEST_RULES,
-  RPO_0,
-  row,
-  runStarted,
-  SENTINEL_OK,
-} from "../../test/support/synthetic-run.ts";
+import { some } from "../../test/support/run-facts.ts";
+import { crashRun, intent, RPO_0, row, SENTINEL_OK } from "../../test/support/synthetic-run.ts";
 import type { DataLedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import type { BackupDate } from "../core/target/target.ts";
-import { judgeRpo, lossCaveats } from "./rpo.ts";
+import { judgeRpo, NO_SENTINEL } from "./rpo.ts";
 
 const STARTED_MS = Date.parse("2026-01-01T00:00:00Z");
 const INTACT = { head: "h".repeat(64), problem: null };
@@ -39,7 +31,6 @@ const RESTORE: Op = {
   bumpRevision: 0,
   markCompacted: false,
 };
-const RULES = { ...OLDEST_RULES, lossBounds: true } as const;
 
 function backupDate(by: BackupDate["by"], beforeRunMs: number): { readonly dated: BackupDate } {
   return { dated: { by, at: new Date(STARTED_MS - beforeRunMs).toISOString() } };
@@ -52,7 +43,7 @@ function restore(
 ): RunRecord {
   const state = { source: { file: "/b.db", ...date } };
   const events = crashRun({
-    started: { objectives: [{ ...RPO_0, promise }], rules: RULES },
+    started: { objectives: [{ ...RPO_0, promise }] },
     data: { ...ALL_LOST, firstLost: true },
     more: [
       [
@@ -134,7 +125,7 @@ test.each([
   expect(restore(threshold, date).objectives).toMatchObject([{ verdict, because }]);
 });
 
-function withDataLedger(lost: string, rules: ReturnType<typeof runStarted>["rules"]): RunRecord {
+function withDataLedger(lost: string): RunRecord {
   const data: DataLedgerCheck = {
     probe: "rows",
     everyMs: 100,
@@ -153,7 +144,7 @@ function withDataLedger(lost: string, rules: ReturnType<typeof runStarted>["rule
     numbers: { acked: "2-91", lost, doubled: "", reordered: "" },
   };
   const events = crashRun({
-    started: { objectives: [{ ...RPO_0, promise: MINUTE, probes: ["rows"] }], rules },
+    started: { objectives: [{ ...RPO_0, promise: MINUTE, probes: ["rows"] }] },
     rows: [{ row: row({ probe: "rows", type: "command-ledger" }), behave: () => 2 }],
     more: [[40_400, { type: "ledger.checked", data }]],
   });
@@ -161,26 +152,10 @@ function withDataLedger(lost: string, rules: ReturnType<typeof runStarted>["rule
 }
 
 test("a ledger that lost its first row can't meet a limit", () => {
-  expect(["2-11", "21-30"].map((lost) => withDataLedger(lost, RULES).outcome)).toEqual([
+  expect(["2-11", "21-30"].map((lost) => withDataLedger(lost).outcome)).toEqual([
     "inconclusive",
     "passed",
   ]);
-});
-
-test("stored runs keep their outcome, with a caveat", () => {
-  const sentinel = printedRun(
-    crashRun({
-      started: { objectives: [{ ...RPO_0, promise: MINUTE }], rules: OLDEST_RULES },
-      data: ALL_LOST,
-    }),
-    INTACT,
-  );
-  for (const record of [sentinel, withDataLedger("2-11", OLDEST_RULES)])
-    expect(record).toMatchObject({
-      outcome: "passed",
-      verdict: mentions("first test write", "lost"),
-    });
-  expect(withDataLedger("21-30", OLDEST_RULES).verdict).not.toContain("first test write");
 });
 
 const rows = (lost: number, more: Partial<DataLedgerCheck> = {}) =>
@@ -204,7 +179,7 @@ test.each<[number, string, string]>([
   [899, "missed", "1 s"],
 ])("rows lost over 1 s, against %i ms, are %s and shown as %s", (limitMs, verdict, measured) => {
   const promise = { kind: "rpo-time", limitMs } as const;
-  const sentinel = { check: null, everyMs: null, proofs: [{ fromMs: 0, toMs: 9000 }] };
+  const sentinel = { ...NO_SENTINEL, proofs: [{ fromMs: 0, toMs: 9000 }] };
   expect(judgeRpo(objective(promise), promise, sentinel, new Map([["db", rows(5)]]))).toMatchObject(
     {
       verdict,
@@ -222,7 +197,7 @@ test.each<[(DataLedgerCheck | null)[], string, number | null]>([
   "the worst verdict of all stores counts, and then the largest loss (%#)",
   (checks, verdict, measuredValue) => {
     const promise = { kind: "rpo-writes", limit: 3 } as const;
-    const sentinel = { check: SENTINEL_OK, everyMs: 50, proofs: [] };
+    const sentinel = { ...NO_SENTINEL, check: SENTINEL_OK, everyMs: 50 };
     const ledgers = new Map(checks.map((check, index) => [`db${index}`, check]));
     expect(judgeRpo(objective(promise), promise, sentinel, ledgers)).toMatchObject({
       verdict,
@@ -230,13 +205,3 @@ test.each<[(DataLedgerCheck | null)[], string, number | null]>([
     });
   },
 );
-
-test.each([
-  [OLDEST_RULES, ALL_LOST, [mentions("first test write")]],
-  [OLDEST_RULES, SENTINEL_OK, []],
-  [OLDEST_RULES, null, []],
-  [RULES, ALL_LOST, []],
-])("only a stored pass that lost its first write has a caveat (%#)", (rules, data, caveats) => {
-  const met = some<Parameters<typeof lossCaveats>[1]>([{ spec: RPO_0, verdict: "met" }]);
-  expect(inEnglish(lossCaveats(runWith({ run: { rules }, data }), met))).toEqual(caveats);
-});

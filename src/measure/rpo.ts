@@ -3,20 +3,16 @@
 import type { DataLedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { SentinelCheck } from "../core/records/event.ts";
-import type { ObjectiveResult } from "../core/records/record.ts";
 import { recordedProblem } from "../core/records/recorded.ts";
-import { hasRule } from "../core/records/rules.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import type { Collected } from "./fold/collect.ts";
 import { describeRevisionRegression } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";
 import {
   boundDataLedgers,
   type DataLedgers,
   dataLedgerSentence,
-  dataLedgersByProbe,
   limitsEtcdLoss,
 } from "./ledgers.ts";
 import { type LossSpan, lossSpan, lostFirstWrite, lostWhileVerifying } from "./loss.ts";
@@ -35,9 +31,15 @@ export interface SentinelEvidence {
    * for.
    */
   readonly proofs: readonly Span[];
-  /** Absent for runs without the rule `lossBounds`, which keep their verdicts. */
-  readonly restored?: RestoredAge;
+  readonly restored: RestoredAge;
 }
+
+export const NO_SENTINEL: SentinelEvidence = {
+  check: null,
+  everyMs: null,
+  proofs: [],
+  restored: UNKNOWN_AGE,
+};
 
 const SEVERITY = { met: 0, inconclusive: 1, missed: 2 };
 
@@ -50,7 +52,7 @@ export function judgeRpo(
   const { check, everyMs, proofs, restored } = sentinel;
   const inEtcd = judgeLoss(threshold, check, everyMs, proofs, restored);
   const inRows = [...boundDataLedgers(spec, dataLedgers)].map(([probe, rows]) => {
-    const judged = judgeLoss(threshold, rows, rows?.everyMs ?? null, [], restored && UNKNOWN_AGE);
+    const judged = judgeLoss(threshold, rows, rows?.everyMs ?? null, [], UNKNOWN_AGE);
     return {
       ...judged,
       because: dataLedgerSentence(rows ?? { probe, replication: null }, judged.because),
@@ -66,32 +68,12 @@ export function judgeRpo(
   );
 }
 
-/** Caveat for stored runs that met an RPO on a lower bound alone. */
-export function lossCaveats(
-  collected: Collected,
-  objectives: readonly ObjectiveResult<Text>[],
-): readonly Text[] {
-  if (hasRule(collected.run.rules, "lossBounds")) return [];
-  const dataLedgers = dataLedgersByProbe(collected);
-  const isUnderstated = objectives.some(({ spec, verdict }) => {
-    if (verdict !== "met" || !spec.promise.kind.startsWith("rpo")) return false;
-    const inRows = [...boundDataLedgers(spec, dataLedgers).values()];
-    const checks = limitsEtcdLoss(spec, dataLedgers) ? [...inRows, collected.data] : inRows;
-    return checks.some((check) => check !== null && lostFirstWrite(check));
-  });
-  return isUnderstated
-    ? [
-        say`The first test write was lost too, so the real loss may be far larger and over the limit.`,
-      ]
-    : [];
-}
-
 function judgeLoss(
   threshold: Rpo,
   data: SentinelCheck | DataLedgerCheck | null,
   everyMs: number | null,
   proofs: readonly Span[],
-  restored: RestoredAge | undefined,
+  restored: RestoredAge,
 ): Judged {
   if (data === null) return unmeasured(say`The data was not checked after the drill.`);
   const inTime = threshold.kind === "rpo-time";
@@ -120,7 +102,7 @@ function judgeLoss(
     );
   if (data.acked === 0) return unmeasured(say`No write was acknowledged, so none could be lost.`);
   const provingMs = inTime && "hashes" in data ? lostWhileVerifying(data, proofs) : 0;
-  if (restored !== undefined && lostFirstWrite(data))
+  if (lostFirstWrite(data))
     return inTime
       ? judgeAge(threshold.limitMs, span, restored, provingMs)
       : judgeCount(threshold.limit, data.lost);

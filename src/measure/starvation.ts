@@ -16,6 +16,7 @@ import { explainDoubt } from "./judged.ts";
 import { judgeObjective } from "./objectives.ts";
 import { meanPressure } from "./pressure.ts";
 import { type Evidence, pickTimelines } from "./recovery.ts";
+import { NO_SENTINEL } from "./rpo.ts";
 import { type Series, SPARED, samplesBetween } from "./series.ts";
 import { mergeSpans, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
@@ -207,6 +208,5 @@ function answerPromptly(series: Series, spans: readonly Span[]): Series {
 }
 
 function isMissed(spec: ObjectiveSpec, evidence: Evidence): boolean {
-  const noSentinel = { check: null, everyMs: null, proofs: [] };
-  return judgeObjective(spec, evidence, noSentinel).verdict === "missed";
+  return judgeObjective(spec, evidence, NO_SENTINEL).verdict === "missed";
 }

@@ -4,7 +4,6 @@
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ProbeSummary, Recovery, RunRecord, StepResult } from "../core/records/record.ts";
-import { stripOutcome } from "../measure/fold/old/headline.ts";
 import { measuredText, shareText } from "../measure/fold/words.ts";
 import { lookUpWord, reword, storedEnglish } from "../text/layout.ts";
 import { joinNames } from "../text/lists.ts";
@@ -143,17 +142,6 @@ export function thresholdValue(threshold: ObjectiveSpec["promise"]): number {
   }
 }
 
-/**
- * The verdict without its outcome prefix, for use next to the outcome: "Failed: writes …" becomes
- * "Writes …".
- */
-export function bareVerdict({
-  headline,
-  verdict,
-}: Pick<RunRecord, "headline" | "verdict">): string {
-  return headline ?? stripOutcome(verdict);
-}
-
 /** Reasons that the verdict doesn't already give. */
 export function furtherReasons(
   record: Pick<RunRecord, "verdict" | "headline" | "reasons">,
@@ -162,7 +150,7 @@ export function furtherReasons(
   // Every report already flags an incomplete record.
   const shown = [
     record.verdict,
-    bareVerdict(record),
+    record.headline,
     messageText(say`The run did not finish: its journal ends abruptly.`, language),
   ].map(normalize);
   return record.reasons.filter((reason) => !shown.some((each) => each.includes(normalize(reason))));

@@ -2,7 +2,6 @@
 
 import { arch, cpus, hostname, platform, release } from "node:os";
 import { plainInvocation } from "../core/records/invocation.ts";
-import { RULES_VERSION } from "../core/records/rules.ts";
 import type { RunStarted } from "../core/records/run-started.ts";
 import { sourceField } from "../core/records/source.ts";
 import { subjectField } from "../core/records/subject.ts";
@@ -79,7 +78,6 @@ export function runStarted(
       recoveredForMs: playbook.after.recoveredForMs,
       recoverWithinMs: playbook.after.recoverWithinMs,
       soakMs: playbook.after.soakMs,
-      version: RULES_VERSION,
     },
     stops: { maxDurationMs: playbook.guards.maxDurationMs, stopWhen: playbook.guards.stopWhen },
     ...(playbook.supplied && {

@@ -70,7 +70,7 @@ const NO_KUBERNETES =
 const NO_ETCD = "unix:///this-target-has-no-etcd";
 
 /**
- * Builds a command's environment. Records from older versions have no surroundings, and inherit the
+ * Builds a command's environment. A record without surroundings inherits the
  * calling process's.
  */
 export function commandPlace(

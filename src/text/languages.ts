@@ -3,9 +3,8 @@
 import type { Lang } from "./lang.ts";
 import { ENGLISH, type Language } from "./say.ts";
 import chinese from "./zh-cn.json" with { type: "json" };
-import retired from "./zh-cn-retired.json" with { type: "json" };
 
 /** README.md in this folder has the glossary. */
-export const CHINESE: Language = { lang: "zh-CN", words: { ...retired, ...chinese } };
+export const CHINESE: Language = { lang: "zh-CN", words: chinese };
 
 export const LANGUAGES: Readonly<Record<Lang, Language>> = { en: ENGLISH, "zh-CN": CHINESE };

@@ -2,8 +2,7 @@ import { expect, test } from "vitest";
 import { CHINESE } from "./languages.ts";
 import { concat, sentence } from "./layout.ts";
 import { joinTexts } from "./lists.ts";
-import { counted, messageJson, messageText, oneOrMany, say } from "./say.ts";
-import { storedMessage } from "./stored.ts";
+import { counted, isMessage, messageJson, messageText, oneOrMany, say } from "./say.ts";
 
 const found = say`${"events.jsonl"}: ${say`entries ${2} to ${3} are missing before line ${12_345}`}`;
 const stored = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
@@ -67,23 +66,7 @@ test("messageJson renders messages in English and leaves other values unchanged"
   expect(JSON.parse(messageJson(value))).toEqual({ ...value, detail: messageText(found) });
 });
 
-test("version 0.2 message codes are read, including English text in their slots", () => {
-  const late =
-    storedMessage({
-      code: "error.late",
-      time: "500 ms",
-      what: { code: "wait.undo", step: "Kill the leader" },
-    }) ?? "";
-  expect(messageText(late)).toBe('undoing "Kill the leader" took longer than 500 ms');
-  expect(messageText(late, CHINESE)).toBe("回滚“终止 leader”用时超过 500 ms");
-});
-
-test.each([
-  null,
-  "wait.undo",
-  { code: "ENOENT" },
-  { code: "toString" },
-  { code: "wait.undo" },
-  { say: 1 },
-  { say: "{0}", with: [null] },
-])("%j is not a stored message", (value) => expect(storedMessage(value)).toBeUndefined());
+test.each([null, "wait.undo", { code: "ENOENT" }, { say: 1 }, { say: "{0}", with: [null] }])(
+  "%j is not a stored message",
+  (value) => expect(isMessage(value)).toBe(false),
+);

@@ -1,26 +1,28 @@
 // Validates OSCAL against NIST's own model, version 1.2.1, using the classes that
 // compliance-trestle generates from NIST's schema. If the package is not on python3's path,
 // FIREDRILL_TEST_PYTHONPATH may name a folder that has it; .ci/full gets one from PyPI.
+
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { foldRunFolder, renderRun } from "../../src/evidence/reports.ts";
+import { readRunRecord } from "../../src/evidence/read-run.ts";
+import { renderRun } from "../../src/evidence/reports.ts";
 import { type OscalRun, renderOscal } from "../../src/features/audit/report/controls/oscal.ts";
 import { ENGLISH } from "../../src/text/say.ts";
 import { sha256 } from "../../src/util/digest.ts";
 import { hostileRecord, RECORDS } from "../fixtures/record.ts";
 import { needs } from "../support/needs.ts";
+import { SAMPLES } from "../support/sample-runs.ts";
 
 const script = fileURLToPath(new URL("../support/oscal-nist.py", import.meta.url));
 const folders = [
   "../../reports/samples/",
   "../fixtures/recorded/",
   "../fixtures/recorded/suite/",
-  "../fixtures/runs/",
 ].map((path) => fileURLToPath(new URL(path, import.meta.url)));
-const runs = folders.flatMap((folder) =>
+const runs = [...folders, SAMPLES].flatMap((folder) =>
   readdirSync(folder)
     .map((name) => join(folder, name))
     .filter((dir) => existsSync(join(dir, "events.jsonl"))),
@@ -72,7 +74,7 @@ test(
     const files: OscalRun["files"] = [
       { name: "run.json", href: "RUN/run.json", sha256: sha256("x") },
     ];
-    const all = runs.map((dir): OscalRun => ({ record: foldRunFolder(dir), files }));
+    const all = runs.map((dir): OscalRun => ({ record: readRunRecord(dir), files }));
     const documents = {
       ...Object.fromEntries(
         runs.map((dir) => [basename(dir), JSON.parse(renderRun(dir, "oscal", ENGLISH)) as unknown]),

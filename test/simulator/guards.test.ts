@@ -8,7 +8,6 @@ import type { Target } from "../../src/core/target/target.ts";
 import { approvalUsedBy } from "../../src/runner/guards/used-approvals.ts";
 import type { RunOptions } from "../../src/runner/run-options.ts";
 import { say } from "../../src/text/say.ts";
-import { CURRENT_RULES } from "../support/synthetic-run.ts";
 import { loggingPrecautions } from "../support/watched-run.ts";
 import { type Scenario, type Stage, simulate } from "./simulate.ts";
 
@@ -114,8 +113,6 @@ test("production takes a second person's approval once, and today's rules judge 
   };
   using first = await onProduction(() => signed);
   expect([listRefusals(first.events), approvalUsedBy(first.home, "n")]).toEqual([[], first.runId]);
-  const flags = Object.entries(CURRENT_RULES).filter(([, value]) => value === true);
-  expect(first.events[0]).toMatchObject({ data: { rules: Object.fromEntries(flags) } });
 
   using second = await onProduction(() => ({ ...signed, home: first.home }));
   expect(listRefusals(second.events)).toEqual(["approval"]);

@@ -1,5 +1,6 @@
 // Feeds Firedrill's own parsers with damaged copies of valid input. The only allowed failure is one
 // of Firedrill's own errors.
+
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -19,6 +20,7 @@ import { seededRandom } from "../../src/util/random.ts";
 import { databaseFile, snapshotBytes, zipBytes } from "./backup-files.ts";
 import { checkReady, histogram, readyCluster } from "./ready-cluster.ts";
 import { invokeCli } from "./run-cli.ts";
+import { SAMPLES } from "./sample-runs.ts";
 import { sampleRuns } from "./signed-run.ts";
 
 interface Format {
@@ -33,7 +35,7 @@ const readShipped = (path: string): Buffer =>
 const registry = await loadRegistry();
 const SNAPSHOT = snapshotBytes(databaseFile());
 const CLEAN = (await checkReady(readyCluster())).passed.length;
-const RUN = `test/fixtures/runs/${sampleRuns[0]}`;
+const RUN = join(SAMPLES, sampleRuns[0] ?? "");
 const ODD = [
   "null",
   "[]",
@@ -80,9 +82,9 @@ export const FORMATS: Readonly<Record<string, Format>> = {
       renderAnyProblems(parsePlaybook(String(bytes), "file", registry, { set: {} }), String(bytes)),
   },
   journals: {
-    samples: [readShipped(`${RUN}/events.jsonl`)],
+    samples: [readFileSync(join(RUN, "events.jsonl"))],
     read: async (bytes, dir) => {
-      cpSync(new URL(`../../${RUN}`, import.meta.url), join(dir, sampleRuns[0] ?? ""), {
+      cpSync(RUN, join(dir, sampleRuns[0] ?? ""), {
         recursive: true,
       });
       saveFile(dir, `${sampleRuns[0]}/events.jsonl`, bytes);
@@ -90,7 +92,7 @@ export const FORMATS: Readonly<Record<string, Format>> = {
         await invokeCli(dir, "report", "verify", sampleRuns[0] ?? ""),
         await invokeCli(dir, "report", "render", sampleRuns[0] ?? ""),
       ];
-      if (verified.code === 0 && !bytes.equals(readShipped(`${RUN}/events.jsonl`)))
+      if (verified.code === 0 && !bytes.equals(readFileSync(join(RUN, "events.jsonl"))))
         return "a changed journal verifies";
       return [verified, shown].find(({ code }) => code === 70)?.err;
     },

@@ -1,5 +1,6 @@
 // A copy of a sample run in a temporary folder, rendered by today's code and signed with a test
 // key.
+
 import {
   copyFileSync,
   cpSync,
@@ -12,7 +13,6 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { generateKey, parseSigner, type Signer } from "../../src/evidence/keys.ts";
 import { type KnownKey, singleKey } from "../../src/evidence/known-keys.ts";
 import { writeReports } from "../../src/evidence/reports.ts";
@@ -20,9 +20,9 @@ import { sealRun } from "../../src/evidence/seal.ts";
 import { verifyFolder } from "../../src/evidence/verify/folder.ts";
 import type { VerifyResult } from "../../src/evidence/verify/result.ts";
 import { messageJson } from "../../src/text/say.ts";
+import { SAMPLES } from "./sample-runs.ts";
 
-const samples = fileURLToPath(new URL("../fixtures/runs/", import.meta.url));
-export const sampleRuns: readonly string[] = readdirSync(samples).filter((name) =>
+export const sampleRuns: readonly string[] = readdirSync(SAMPLES).filter((name) =>
   /^\d{8}T/.test(name),
 );
 
@@ -69,8 +69,8 @@ export function signedRun(
   const root = mkdtempSync(join(tmpdir(), "fd-evidence-"));
   const dir = join(root, "reports", run);
   mkdirSync(dir, { recursive: true });
-  copyFileSync(join(samples, "ledger.jsonl"), join(root, "reports", "ledger.jsonl"));
-  copyFileSync(join(samples, run, "events.jsonl"), join(dir, "events.jsonl"));
+  copyFileSync(join(SAMPLES, "ledger.jsonl"), join(root, "reports", "ledger.jsonl"));
+  copyFileSync(join(SAMPLES, run, "events.jsonl"), join(dir, "events.jsonl"));
   const { privatePem, publicPem } = generateKey(undefined);
   writeFileSync(join(root, "run.key"), privatePem, { mode: 0o600 });
   writeFileSync(join(root, "run.pub"), publicPem);

@@ -12,7 +12,6 @@ import type {
   SentinelCheck,
   StepIntent,
 } from "../../src/core/records/event.ts";
-import { RULES_VERSION } from "../../src/core/records/rules.ts";
 import type { RunStarted } from "../../src/core/records/run-started.ts";
 
 /**
@@ -114,14 +113,11 @@ export const SENTINEL_OK: SentinelCheck = {
   hashesAgree: true,
 };
 
-/** The rules of 0.1.0, by which its stored runs are still judged. */
-export const OLDEST_RULES: RunStarted["rules"] = {
+export const CURRENT_RULES: RunStarted["rules"] = {
   recoveredForMs: 5000,
   recoverWithinMs: 120_000,
   soakMs: 5000,
 };
-
-export const CURRENT_RULES: RunStarted["rules"] = { ...OLDEST_RULES, version: RULES_VERSION };
 
 export function runStarted(over: Partial<RunStarted> = {}): RunStarted {
   return {

@@ -1,7 +1,7 @@
 // Runs for tests of the timeline: a real upgrade, and one of twenty workloads made from it.
 import { join } from "node:path";
 import type { RunRecord } from "../../src/core/records/record.ts";
-import { foldRunFolder } from "../../src/evidence/reports.ts";
+import { readRunRecord } from "../../src/evidence/read-run.ts";
 import type { PodLife } from "../../src/features/applications/core/pod-lives.ts";
 import { ENGLISH, type Language } from "../../src/text/say.ts";
 
@@ -9,7 +9,7 @@ import { ENGLISH, type Language } from "../../src/text/say.ts";
 const UPGRADE = join(import.meta.dirname, "../fixtures/timeline-upgrade");
 
 export function upgradeRecord(language: Language = ENGLISH): RunRecord {
-  return foldRunFolder(UPGRADE, language);
+  return readRunRecord(UPGRADE, language);
 }
 
 /** Of its workloads, the last seven failed, and the five before them changed. */

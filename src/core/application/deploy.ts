@@ -108,7 +108,7 @@ export interface DeployedSource {
   readonly chart?: string;
   readonly release?: string;
   readonly objects: number;
-  /** Its workloads and custom resources, as "NAMESPACE/NAME". Absent in older records. */
+  /** Its workloads and custom resources, as "NAMESPACE/NAME". */
   readonly podOwners?: readonly string[];
   /** Set if it is a stand-in: the real things that it replaces, such as "Secret shop/db". */
   readonly standsInFor?: readonly string[];

@@ -31,11 +31,11 @@ export interface ReleaseChanged {
   readonly tookMs: number;
   /** Names the field, hook or pod. Absent if it is done. */
   readonly problem?: Message;
-  /** A sentence with the database's error in the failed pod's log. From 0.7 on. */
+  /** A sentence with the database's error in the failed pod's log. */
   readonly sqlError?: Message;
-  /** The objects still unready at the time limit, and advice on a shorter wait. From 0.7 on. */
+  /** The objects still unready at the time limit, and advice on a shorter wait. */
   readonly waited?: Message;
-  /** Whether it was rejected for a field that no update may change. Absent up to 0.6. */
+  /** Whether it was rejected for a field that no update may change. */
   readonly isImmutable?: boolean;
   /** It is stuck only because no node took a pod, which a larger cluster might have. */
   readonly lacksRoom?: true;
@@ -45,7 +45,7 @@ export interface ReleaseChanged {
   readonly idle?: readonly string[];
   /** Custom resources that ask for other pods, and whose operator has replaced none. */
   readonly ignored?: readonly string[];
-  /** Changed objects whose effect no pod showed. Absent if there are none, and up to 0.6. */
+  /** Changed objects whose effect no pod showed. Absent if there are none. */
   readonly unexercised?: readonly ChangedObject[];
   /** Workloads whose new template never ran, because of `OnDelete`, a partition or a pause. */
   readonly heldBack?: readonly string[];

@@ -14,7 +14,7 @@ export interface WorkloadTraits {
   readonly replicas: number;
   /** The HorizontalPodAutoscaler that sets `replicas`. */
   readonly autoscaler?: string;
-  /** That autoscaler's. From 0.7 on, like `isStore`, `containers`, `strategy` and `spread`. */
+  /** That autoscaler's. */
   readonly minReplicas?: number;
   /** Only in journals without `stateSign`. */
   readonly hasVolumeClaim?: boolean;

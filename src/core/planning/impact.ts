@@ -29,7 +29,7 @@ export type Impact =
 
 /**
  * `served` is the number of voting members that still work, counting the other faults that are in.
- * Without it, these are the words that plans up to 0.5 signed.
+ * Without it, these are the words that `src/stored` digests.
  */
 export function describeImpact(impact: Impact, served?: number): string {
   if (impact.kind === "no-cluster") return "no cluster";

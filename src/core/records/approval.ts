@@ -10,7 +10,7 @@ export interface ApprovedPlan {
   /** The cluster's fingerprint. */
   readonly cluster: string;
   /**
-   * The cluster as shown to the approver, such as "cluster:prod (production)". Absent up to 0.2.
+   * The cluster as shown to the approver, such as "cluster:prod (production)".
    */
   readonly target?: string | undefined;
   readonly notBefore: string;

@@ -63,9 +63,6 @@ export interface RequestTarget {
   readonly pagePath?: string;
 }
 
-/** Journals up to 0.6 have no `RequestTarget`. */
-export type JournaledProbePlaced = Omit<ProbePlaced, keyof RequestTarget> & Partial<RequestTarget>;
-
 /** One of the probes that a `service` probe expanded to. Recorded before the first sample. */
 export interface ProbePlaced extends RequestTarget {
   readonly probe: string;

@@ -16,7 +16,7 @@ import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { PathsChecked } from "./client-paths.ts";
-import type { JournaledProbePlaced, ProbeClock, ProbeSkipped } from "./customers.ts";
+import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { Shortfall, StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
 import type { LeasesChecked } from "./nodes/node-leases.ts";
@@ -51,8 +51,7 @@ export interface ProbeRow {
    */
   readonly oneIn?: number;
   /**
-   * Its requests go through an API server, so they prove nothing while that is down. Absent up to
-   * 0.3.
+   * Its requests go through an API server, so they prove nothing while that is down.
    */
   readonly throughApi?: true;
   /** A pod on this node keeps the schedule, although the runner usually does for this type. */
@@ -102,12 +101,11 @@ export interface SentinelCheck extends FromMessage {
   readonly lostMs: number;
   /**
    * Acknowledgement time of the first lost write, in ms since the run's start. Absent if none was
-   * lost, and up to 0.1.0.
+   * lost.
    */
   readonly lostFromMs?: number;
   /**
-   * The first acknowledged write was lost, so `lost` and `lostMs` are only lower bounds. Absent up
-   * to 0.3.
+   * The first acknowledged write was lost, so `lost` and `lostMs` are only lower bounds.
    */
   readonly firstLost?: true;
   /** Present with another value or a revision lower than acknowledged. */
@@ -152,7 +150,7 @@ type CoreEvent =
       readonly type: "probes.started";
       readonly data: {
         readonly rows: readonly ProbeRow[];
-        /** The least time until the first step. Absent up to 0.5. */
+        /** The least time until the first step. */
         readonly baselineMs?: number;
         readonly sentinel: {
           readonly prefix: string;
@@ -161,14 +159,14 @@ type CoreEvent =
         } | null;
       };
     }
-  | { readonly type: "probe.placed"; readonly data: JournaledProbePlaced }
+  | { readonly type: "probe.placed"; readonly data: ProbePlaced }
   | { readonly type: "probe.clock"; readonly data: ProbeClock }
   /** Its destination was removed on purpose, so its samples count only until `atMs`. */
   | {
       readonly type: "probe.retired";
       readonly data: { readonly probe: string; readonly atMs: number };
     }
-  /** Written when an error is first seen, and with its total when the probes stop. From 0.7 on. */
+  /** Written when an error is first seen, and with its total when the probes stop. */
   | { readonly type: "probe.error"; readonly data: ProbeError }
   | { readonly type: "probe.skipped"; readonly data: ProbeSkipped }
   | {
@@ -244,7 +242,7 @@ type CoreEvent =
         readonly step: string;
         readonly verified: boolean;
         readonly because: string;
-        /** The first problem alone, without its advice. From 0.7 on. */
+        /** The first problem alone, without its advice. */
         readonly summary?: Text;
         readonly startedAtMs: number;
       };
@@ -304,7 +302,7 @@ type CoreEvent =
         readonly of: string;
         readonly holder: string | null;
         readonly term: number | null;
-        /** The etcd members that answered, and knew no leader. From 0.7 on. */
+        /** The etcd members that answered, and knew no leader. */
         readonly leaderless?: readonly string[];
         readonly atMs: number;
       };
@@ -324,7 +322,7 @@ type CoreEvent =
       /** `voidsResult`: a real failure or a suspend spoiled the measurement. */
       readonly data: FromReason & {
         readonly by: "signal" | "stop" | "guard" | "error";
-        /** Set if an expected error ended the run. From 0.7 on. */
+        /** Set if an expected error ended the run. */
         readonly code?: ErrorCode;
         readonly reason: string;
         readonly voidsResult?: true;
@@ -332,7 +330,7 @@ type CoreEvent =
     }
   | { readonly type: "note"; readonly data: Note }
   | { readonly type: "remark"; readonly data: Remark }
-  /** `recover` rebuilt a damaged journal from the lines that were certain. From 0.8 on. */
+  /** `recover` rebuilt a damaged journal from the lines that were certain. */
   | {
       readonly type: "journal.salvaged";
       readonly data: FromMessage & {
@@ -355,8 +353,18 @@ type CoreEvent =
         readonly verdicts: Readonly<Record<string, Verdict>>;
       };
     }
-  /** Last line of a complete journal. `events` counts the lines before this one. */
-  | { readonly type: "run.sealed"; readonly data: { readonly events: number } };
+  /** Last line of a complete journal. */
+  | {
+      readonly type: "run.sealed";
+      readonly data: {
+        /** The number of lines before this one. */
+        readonly events: number;
+        /** The version that judged the run. If absent, it is the one that started the run. */
+        readonly sealedBy?: string;
+        /** Redaction never changes this line, so the digest binds a redacted copy's result. */
+        readonly resultDigest?: string;
+      };
+    };
 
 /** A step whose state lost lines may hide. `name` is null if the plan is lost too. */
 export interface UnknownStep {
@@ -379,7 +387,7 @@ export interface CheckedEffect {
    * The procedure ran but did not complete, which is a finding rather than an inconclusive result.
    */
   readonly failed?: boolean;
-  /** Why it did not complete, if that is known. From 0.7 on. */
+  /** Why it did not complete, if that is known. */
   readonly code?: FailureCode;
   readonly before: Json;
   readonly after: Json;
@@ -400,7 +408,7 @@ export interface GuardChecked extends FromReason {
   readonly guard: string;
   readonly ok: boolean;
   readonly detail: string;
-  /** The playbook's setting that would lift this refusal. From 0.7 on. */
+  /** The playbook's setting that would lift this refusal. */
   readonly allowedBy?: "environments" | "allowQuorumLoss" | "allowDataLoss" | "allowApiOutage";
   /** The figures behind `detail`. */
   readonly evidence?: Json;
@@ -411,7 +419,7 @@ export interface AssertionChecked extends FromReason {
   readonly step: string | null;
   readonly assertion: string;
   readonly title: string;
-  /** Structured form of the title, if it isn't the assertion's default. Absent up to 0.1.0. */
+  /** Structured form of the title, if it isn't the assertion's default. */
   readonly titleMessage?: Message;
   readonly params: Json;
   readonly ok: boolean;
@@ -434,19 +442,19 @@ export interface StepIntent {
   readonly tag: string;
   readonly site?: string;
   readonly siteEffect?: SiteEffect;
-  /** Absent if no fault waits for an undo, and up to 0.4. */
+  /** Absent if no fault waits for an undo. */
   readonly goal?: FaultGoal;
   /** It is part of the recovery from an earlier step, whose measurement goes on. */
   readonly continues?: true;
   readonly victims: readonly string[];
-  /** Absent if the step takes down no pods, and up to 0.3. */
+  /** Absent if the step takes down no pods. */
   readonly reach?: Reach;
-  /** Only if the step takes nodes down, and from 0.6 on. */
+  /** Only if the step takes nodes down. */
   readonly evictions?: readonly Eviction[];
   readonly state: Json;
   /** The drill's parameters and first fingerprint, if its proof is repeated after the undo. */
   readonly recheck?: { readonly params: Readonly<Record<string, unknown>>; readonly before: Json };
-  /** For `recover`, from 0.7 on. No plan's digest covers it. */
+  /** For `recover`. No plan's digest covers it. */
   readonly fixed?: FixedFacts;
   readonly breaks: readonly Op[];
   readonly recovers: readonly Op[];

@@ -42,7 +42,7 @@ export interface Finding<Words = string> {
   readonly limit: Words | null;
   /** Null if it has no part in the outcome. */
   readonly verdict: Verdict | null;
-  /** Id of the objective that it reports on. From 0.7 on. */
+  /** Id of the objective that it reports on. */
   readonly objective?: string;
   /** It passed on less than full evidence, which its figure names. */
   readonly isPartial?: true;
@@ -52,7 +52,7 @@ export interface Finding<Words = string> {
   readonly isAlwaysShown?: true;
   /** It quotes a pod's log. A suite shows only one such finding, and a webhook gets none. */
   readonly isQuote?: true;
-  /** The deepest cause that the run saw behind it. From 0.7 on. */
+  /** The deepest cause that the run saw behind it. */
   readonly causedBy?: CauseKind;
   readonly cause: Words | null;
   readonly next: NextStep<Words> | null;

@@ -15,7 +15,6 @@ export type PodFate = Fate &
     | {
         readonly kind: "replaced";
         readonly hasReadinessProbe: boolean;
-        /** From 0.7 on. */
         readonly hasPreStop?: true;
         /** The nodes of the new pods. */
         readonly nodes?: readonly string[];

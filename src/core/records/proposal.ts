@@ -5,7 +5,7 @@ export interface Proposal<Words = string> {
   readonly id: string;
   readonly severity: (typeof SEVERITIES)[number];
   readonly title: Words;
-  /** What to do about it. Absent if the title says so, and up to 0.6. */
+  /** What to do about it. Absent if the title says so. */
   readonly action?: Words;
   readonly owner: string | null;
 }

@@ -29,7 +29,7 @@ export type Reach = {
   readonly lost: readonly LostWorkload[];
   /** Number of further workloads that didn't fit in the journal line. */
   readonly moreLost?: number;
-  /** The team's workloads that lose any pod. Absent if there are none or too many, and up to 0.6. */
+  /** The team's workloads that lose any pod. Absent if there are none or too many. */
   readonly hit?: readonly string[];
   /** No ready pod is spared, so spreading a workload would not have helped. */
   readonly isEverywhere?: true;
@@ -43,9 +43,9 @@ export type Reach = {
   readonly hitsControlPlane?: true;
   /** The pods could not be listed, so nothing above is known. */
   readonly isUnread?: true;
-  /** Set if a drain moves pods that write to their node's disk. From 0.7 on. */
+  /** Set if a drain moves pods that write to their node's disk. */
   readonly nodeData?: NodeData;
-  /** Services that stop answering on the drained node's own address. From 0.7 on. */
+  /** Services that stop answering on the drained node's own address. */
   readonly localServices?: readonly string[];
 };
 

@@ -165,7 +165,7 @@ export interface CustomerView<Words = string>
   readonly bucketMs: number;
   /** At most 120. */
   readonly buckets: readonly RequestBucket[];
-  /** Its requests from the first fault on. Absent without a fault, and up to 0.6. */
+  /** Its requests from the first fault on. Absent without a fault. */
   readonly sinceFault?: { readonly ok: number; readonly failed: number };
   readonly outages: readonly CustomerOutage<Words>[];
 }
@@ -179,7 +179,7 @@ export interface StepResult<Words = string> {
   readonly goal?: FaultGoal;
   /** A change that stays. `faultAtMs` and `repairedAtMs` are then its start and its end. */
   readonly stays?: true;
-  /** Impact on workloads; absent if it takes down no pods, and up to 0.3. */
+  /** Impact on workloads; absent if it takes down no pods. */
   readonly reach?: Reach;
   readonly startedAtMs: number;
   readonly endedAtMs: number | null;
@@ -298,24 +298,24 @@ export interface CoreRecord<Words> {
   readonly reasons: readonly Words[];
   /** The verdict in one sentence with the worst number. */
   readonly verdict: Words;
-  /** `verdict` without the outcome that it starts with. Absent up to 0.6. */
-  readonly headline?: Words;
-  /** The result as data, most important first. Absent up to 0.5. */
-  readonly findings?: readonly Finding<Words>[];
+  /** `verdict` without the outcome that it starts with. */
+  readonly headline: Words;
+  /** The result as data, most important first. */
+  readonly findings: readonly Finding<Words>[];
   /** The approver and operator; absent if no approval was needed. */
   readonly approval?: UsedApproval;
   readonly guards: readonly GuardChecked[];
   readonly assertions: readonly AssertionChecked[];
   readonly objectives: readonly ObjectiveResult<Words>[];
   readonly steps: readonly StepResult<Words>[];
-  /** What each fault did to the service. Absent without a fault, and up to 0.6. */
+  /** What each fault did to the service. Absent without a fault. */
   readonly faults?: readonly FaultImpact[];
   /** Absent if the run saw none. */
   readonly harms?: readonly SettledHarm<Words>[];
   /** Participants' notes and decisions; absent without any. */
   readonly remarks?: readonly (Remark & { readonly atMs: number })[];
   readonly probes: readonly ProbeSummary[];
-  /** The most frequent first. Absent if no server gave an error, and up to 0.6. */
+  /** The most frequent first. Absent if no server gave an error. */
   readonly probeErrors?: readonly ProbeError[];
   /** Absent if there was no application probe. */
   readonly customers?: readonly CustomerView<Words>[];
@@ -346,7 +346,7 @@ export interface CoreRecord<Words> {
   /** Recovery by another process after the runner died. */
   readonly recoveredLater: boolean;
   readonly notes: readonly { readonly kind: string; readonly text: string }[];
-  /** The parts of its subject that nothing checked. Absent if there are none, and up to 0.6. */
+  /** The parts of its subject that nothing checked. Absent if there are none. */
   readonly notChecked?: readonly NotChecked[];
   /** Limitations of this run's evidence. */
   readonly notShown: readonly Words[];

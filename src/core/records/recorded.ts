@@ -3,10 +3,9 @@
 
 import { type Advised, isAdvised, type Reason, reasonText } from "../../text/advised.ts";
 import { storedEnglish } from "../../text/layout.ts";
-import { atPrint, type Message, messageText, say, type Text } from "../../text/say.ts";
-import { storedMessage } from "../../text/stored.ts";
+import { atPrint, isMessage, type Message, messageText, say, type Text } from "../../text/say.ts";
 
-/** Structured form of a recorded sentence. Absent up to 0.1.0, and for third-party text. */
+/** Structured form of a recorded sentence.0, and for third-party text. */
 export interface FromMessage {
   readonly message?: Message;
 }
@@ -23,7 +22,7 @@ export function recordField<Field extends string>(
 }
 
 export interface FromReason extends FromMessage {
-  /** The halves of a sentence that ends with advice. From 0.7 on. */
+  /** The halves of a sentence that ends with advice. */
   readonly parts?: Advised;
 }
 
@@ -45,10 +44,9 @@ export function joinClauses(first: Message, ...others: readonly Text[]): Message
  * stored message.
  */
 export function recordedText(english: string, stored: unknown): Text {
-  const message = storedMessage(stored);
-  return message === undefined
-    ? english
-    : atPrint((language) => (language.lang === "en" ? english : messageText(message, language)));
+  return isMessage(stored)
+    ? atPrint((language) => (language.lang === "en" ? english : messageText(stored, language)))
+    : english;
 }
 
 /** `recordedText` for a problem that may be null. */

@@ -7,7 +7,6 @@ import type { ObjectiveSpec } from "../objective.ts";
 import type { Environment } from "../target/environment.ts";
 import type { PartOfExercise } from "./approval.ts";
 import type { Invocation } from "./invocation.ts";
-import type { Rules } from "./rules.ts";
 import type { Source } from "./source.ts";
 
 export interface RunStarted {
@@ -25,11 +24,10 @@ export interface RunStarted {
   };
   readonly parameters: Readonly<Record<string, Json>>;
   /**
-   * The backup, database or service that is drilled (`subject.ts`). Absent without one, and up to
-   * 0.3.
+   * The backup, database or service that is drilled (`subject.ts`). Absent without one.
    */
   readonly subject?: string;
-  /** The run only restores copies of backups, and injects no fault. Absent up to 0.3. */
+  /** The run only restores copies of backups, and injects no fault. */
   readonly copyOnly?: true;
   /** Names of the playbook's two sites. */
   readonly sites?: readonly string[];
@@ -41,7 +39,6 @@ export interface RunStarted {
     readonly name: string;
     readonly fingerprint: string;
     readonly disposable: boolean;
-    /** Absent up to 0.1.0. */
     readonly environment?: Environment;
     readonly throwAway: boolean;
     /** Set if requests went through a relay. */
@@ -54,7 +51,6 @@ export interface RunStarted {
   readonly host: {
     readonly name: string;
     readonly os: string;
-    /** Absent up to 0.4. */
     readonly arch?: string;
     readonly cpus: number;
     readonly pid: number;
@@ -62,9 +58,8 @@ export interface RunStarted {
     readonly bootId: string;
   };
   readonly operator: string;
-  /** Absent up to 0.5. */
   readonly invocation?: Invocation;
-  /** Absent outside CI, and up to 0.4. */
+  /** Absent outside CI. */
   readonly source?: Source;
   /** Digest of the reviewed plan; absent if the run was started without one. */
   readonly approvedPlan?: string;
@@ -84,13 +79,16 @@ export interface RunStarted {
   readonly namespaces?: readonly string[];
   /** Namespaces that probes name for their pods, which `recover` removes. */
   readonly podNamespaces?: readonly { readonly namespace: string; readonly site?: string }[];
-  readonly rules: Rules;
-  /** The time limits at which a guard stops the run. Absent in older journals. */
+  readonly rules: {
+    readonly recoveredForMs: number;
+    readonly recoverWithinMs: number;
+    readonly soakMs: number;
+  };
+  /** The time limits at which a guard stops the run. */
   readonly stops?: {
     readonly maxDurationMs: number;
     readonly stopWhen: readonly { readonly probe: string; readonly downForMs: number }[];
   };
-  /** Absent for a v1 playbook. */
   readonly apiVersion?: "v2";
   readonly accept?: readonly Acceptance[];
   /** Supplied watchers that had to be left out, each with the reason. */

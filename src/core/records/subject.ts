@@ -80,7 +80,7 @@ export function subjectField({ parameters = {}, method = [], probes = [] }: Part
   return subject === "" ? {} : { subject };
 }
 
-/** Runs up to 0.3 did not record a subject, so theirs follows from their parameters and plan. */
+/** The subject that a run recorded, or else the one that its parameters and plan name. */
 export function runSubject(record: Pick<RunRecord, "run" | "plan">): string {
   return record.run.subject ?? describeSubject(record.run.parameters, plannedSettings(record), []);
 }
@@ -199,7 +199,7 @@ function shorten(subject: string): string {
  */
 export function historyName(target: string): string {
   const [type = "", name = ""] = target.split(":");
-  // Up to 0.3, rehearsals on this machine used a disposable local target, so continue that history.
+  // Rehearsals on this machine share the history of disposable local targets.
   if (type === "standalone") return lastingTarget(target) === "" ? "local-targets" : name;
   return type === "cluster" && name !== "" ? name : `${type || "local"}-targets`;
 }

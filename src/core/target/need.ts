@@ -20,7 +20,7 @@ export interface Need {
   readonly found: string;
   /** The fix, in the imperative, if it is not ok. */
   readonly cure?: string;
-  /** Structured forms of the texts, if any contains names or sizes. Absent up to 0.1.0. */
+  /** Structured forms of the texts, if any contains names or sizes. */
   readonly texts?: NeedTexts;
 }
 

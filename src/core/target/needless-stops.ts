@@ -39,7 +39,7 @@ export function identifyStopped(
 export interface OtherEvidence {
   /** The processes from before the fault. If they still run, their files were never replaced. */
   readonly processes?: FixedFacts["processes"];
-  /** The auto-undo timers have run the whole undo. Those of 0.6 and earlier leave no receipts. */
+  /** The auto-undo timers have run the whole undo. */
   readonly hasTimerFinished?: boolean;
 }
 

@@ -13,7 +13,7 @@ import type { Check, CheckResults } from "./check.ts";
 const WINDOWS_FILE = /(^|\/)(thumbs\.db|ehthumbs\.db|desktop\.ini)$|[:\uf03a]Zone\.Identifier$/i;
 
 export interface FilesCompared extends CheckResults {
-  /** Files of another version that differ from ours, through their wording or through an edit. */
+  /** Files of another version, which this one can't regenerate. */
   readonly reworded: readonly string[];
 }
 
@@ -129,15 +129,21 @@ function isForeign(
   return text === undefined || !readFileSync(join(dir, name)).equals(Buffer.from(text));
 }
 
-/**
- * Compares each derived file byte for byte. If another version made the run, a difference
- * fails no check, and is left to `findDoubt`.
- */
+/** Compares each derived file byte for byte. Another version's files are left to `findDoubt`. */
 export function checkRebuilt(
   dir: string,
   rebuilt: ReadonlyMap<string, string>,
   versions: Versions,
 ): FilesCompared {
+  if (versions.ran !== versions.now)
+    return {
+      checks: [],
+      notChecked: [
+        say`whether the figures and pages follow from the journal (the run is from version ${versions.ran ?? say`unknown`} and this is version ${versions.now})`,
+        say`whether that version could pass a drill wrongly (see CHANGELOG.md#old-passes)`,
+      ],
+      reworded: [...rebuilt.keys()],
+    };
   const differences = [...rebuilt].flatMap(([name, text]) => {
     const exists = existsSync(join(dir, name));
     const place: Message | null = exists
@@ -147,7 +153,7 @@ export function checkRebuilt(
   });
   const record = differences.filter(({ name }) => name === "run.json");
   const others = differences.filter(({ name }) => name !== "run.json");
-  const compared: readonly Check[] = [
+  const checks: readonly Check[] = [
     {
       name: "run.json",
       ok: record.length === 0,
@@ -161,17 +167,7 @@ export function checkRebuilt(
         say`${counted(rebuilt.size - Number(rebuilt.has("run.json")), "file")} regenerated from the journal, with no differences`,
     },
   ];
-  const same = versions.ran === versions.now;
-  return {
-    checks: compared.filter(({ ok }) => ok || same),
-    notChecked: compared
-      .filter(({ ok }) => !ok && !same)
-      .map(
-        ({ detail }) =>
-          say`whether a report file was edited: ${detail}, but the run is from version ${versions.ran ?? say`unknown`} and this is version ${versions.now}`,
-      ),
-    reworded: same ? [] : differences.map(({ name }) => name),
-  };
+  return { checks, notChecked: [], reworded: [] };
 }
 
 /**

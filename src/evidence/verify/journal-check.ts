@@ -23,6 +23,7 @@ export interface JournalCheck {
   /** From the first line; null if missing. */
   readonly run: string | null;
   readonly ledgerHead: string | null;
+  /** The version that last sealed the journal, or else the one that began it. */
   readonly toolVersion: string | null;
   /** Time of the last `run.finished`, Unix ms. */
   readonly finishedAt: number | null;
@@ -41,6 +42,7 @@ export function checkJournal(bytes: Buffer): JournalCheck {
   let head = START;
   let problem: Message | null = lines.length === 0 ? say`the journal is empty` : null;
   let intactLines = 0;
+  let sealedBy: string | null = null;
   for (const [index, line] of lines.entries()) {
     problem = diagnoseBreak(lines, index, head) ?? orderProblem(lines, index);
     if (problem !== null) break;
@@ -52,6 +54,7 @@ export function checkJournal(bytes: Buffer): JournalCheck {
       problem = say`the journal's seal entry (line ${index + 1}) says that ${String(eventData(line)["events"])} lines precede it, but the actual count is ${index}`;
       break;
     }
+    sealedBy = stringField(eventData(line), "sealedBy");
     seals.push({ line: index + 1, digest: fileHash.copy().digest("hex") });
   }
   const last = lines.at(-1);
@@ -68,7 +71,7 @@ export function checkJournal(bytes: Buffer): JournalCheck {
     seals,
     run: stringField(data, "run"),
     ledgerHead: stringField(data, "ledgerHead"),
-    toolVersion: isObject(data["tool"]) ? stringField(data["tool"], "version") : null,
+    toolVersion: sealedBy ?? (isObject(data["tool"]) ? stringField(data["tool"], "version") : null),
     finishedAt: parseTime(finished?.["ts"]),
     finished: finished?.["data"],
   };

@@ -1,5 +1,5 @@
-// Fills in the subject (what a run drilled, such as a backup) where a bucket's records from
-// Firedrill 0.3 lack it, by reading the runs' own files.
+// Fills in the subject (what a run drilled, such as a backup) where a bucket's records lack it,
+// by reading the runs' own files.
 
 import type { RunRecord } from "../../core/records/record.ts";
 import { isObject, parseJson } from "../../util/json.ts";

@@ -1,7 +1,6 @@
 // Puts the deepest cause that a run saw into its headline. It changes no verdict.
 
 import { findLead, isUrgent } from "../../core/records/finding.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import type { Text } from "../../text/say.ts";
 import type { Draft } from "../findings/draft.ts";
 import type { Collected } from "../fold/collect.ts";
@@ -42,8 +41,7 @@ export function explainDrafts(
   evidence: Evidence,
 ): Explained {
   const lead = findLead(ranked);
-  if (lead === undefined || !hasRule(collected.run.rules, "deepestCause"))
-    return { drafts: ranked };
+  if (lead === undefined) return { drafts: ranked };
   const seen = CAUSES.flatMap((find) => find(collected, evidence));
   const findSymptom = (cause: Cause): Draft | undefined =>
     ranked.find((each) => isProblem(each) && cause.isShownBy(each));

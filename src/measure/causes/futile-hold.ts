@@ -5,7 +5,6 @@
 import { isServiceRto } from "../../core/objective.ts";
 import { fencesNode } from "../../core/operations/nodes.ts";
 import type { Eviction } from "../../core/records/eviction.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import { NODE_GRACE, settingMs } from "../../core/target/settings.ts";
 import { featureEventReaders } from "../../features/joined/event-readers.ts";
 import type { Advised } from "../../text/advised.ts";
@@ -32,7 +31,6 @@ export function predictMiss(
   collected: Collected,
   evidence: Evidence,
 ): Advised | undefined {
-  if (!hasRule(collected.run.rules, "deepestCause")) return undefined;
   const [miss] = collected.objectives
     .filter(isServiceRto)
     .filter((spec) => boundWindows(spec, evidence).includes(window))

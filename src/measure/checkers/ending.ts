@@ -7,12 +7,12 @@ import {
   listTeamChanges,
 } from "../../core/records/changes.ts";
 import type { EventData } from "../../core/records/event.ts";
+import { undoneByTimerAt } from "../../core/records/fired-timer.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { listUnknownSteps } from "../../core/records/unknown-steps.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { Collected } from "../fold/collect.ts";
-import { undoneByTimerAt } from "../fold/fired-timer.ts";
 import { isOpen } from "../fold/left-broken.ts";
 import { joinSentences } from "../fold/words.ts";
 import { type Checked, type CheckResult, results } from "./checker.ts";

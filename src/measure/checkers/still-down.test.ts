@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { inEnglish, runWith, type Some, some } from "../../../test/support/run-facts.ts";
-import { OLDEST_RULES } from "../../../test/support/synthetic-run.ts";
 import type { Collected } from "../fold/collect.ts";
 import { checkStillDown } from "./still-down.ts";
 
@@ -13,8 +12,7 @@ test.each<[Some<Collected>, string[]]>([
   [{ down: { found: found("abcde") } }, [...THREE, "Also still down: d, e."]],
   [{ down: { found: found("abcde"), more: 7 } }, [...THREE, "Also still down: d, e and 7 more."]],
   [{ down: { found: found("a"), isExcused: true } }, []],
-  [{ down: { found: found("a") }, run: { rules: OLDEST_RULES } }, []],
-])("what is still down fails a run, unless it is excused or stored (%#)", (facts, texts) => {
+])("what is still down fails a run, unless it is excused (%#)", (facts, texts) => {
   expect(inEnglish(checkStillDown(some({ collected: runWith(facts) })))).toEqual(
     texts.map((text) => ({ verdict: "missed", text })),
   );

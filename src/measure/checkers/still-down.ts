@@ -1,7 +1,6 @@
 // Fails a run if a workload, node or Service that worked before the drill is still down after it.
 
 import { recordedText } from "../../core/records/recorded.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import { sentence } from "../../text/layout.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -11,8 +10,7 @@ import { type Checked, type CheckResult, results } from "./checker.ts";
 const MAX_EXPLAINED = 3;
 
 export function checkStillDown({ collected }: Checked): readonly CheckResult[] {
-  const counts = hasRule(collected.run.rules, "stillDown") && collected.down?.isExcused !== true;
-  return counts ? results("missed", stillDownReasons(collected)) : [];
+  return collected.down?.isExcused === true ? [] : results("missed", stillDownReasons(collected));
 }
 
 export function stillDownReasons({ down }: Collected): readonly Text[] {

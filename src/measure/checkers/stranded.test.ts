@@ -19,7 +19,6 @@ test.each<[string, Some<Collected>, boolean]>([
   ["a probe that asks it", { ...rows("service"), ...asks("shop/db") }, false],
   ["one that asks another", { ...rows("service"), ...asks("shop/web") }, true],
   ["that, and one that may ask it", { ...rows("service", "http"), ...asks("shop/web") }, false],
-  ["a v1 playbook", { run: {} }, false],
   [
     "a fault that it need not survive",
     { steps: [{}, { intent: { reach } }, { intent: SURVIVE }] },
@@ -27,7 +26,7 @@ test.each<[string, Some<Collected>, boolean]>([
   ],
 ])("whether a stranded workload is a doubt with %s", (_name, facts, isDoubt) => {
   const steps = [{ intent: { ...SURVIVE, reach } }];
-  const collected = runWith({ run: { apiVersion: "v2" }, steps, ...facts });
+  const collected = runWith({ steps, ...facts });
   expect(inEnglish(checkStranded(some({ collected })))).toMatchObject(
     isDoubt ? [{ verdict: "inconclusive", text: mentions("shop/db") }] : [],
   );

@@ -9,7 +9,7 @@ import { quotedList } from "../fold/words.ts";
 import { type Checked, type CheckResult, doubtWithAdvice } from "./checker.ts";
 
 export function checkStranded({
-  collected: { run, steps, rows, placed },
+  collected: { steps, rows, placed },
 }: Checked): readonly CheckResult[] {
   const asking = new Set(
     rows
@@ -24,7 +24,7 @@ export function checkStranded({
     intent?.goal === "survive" ? (intent.reach?.stranded ?? []) : [],
   );
   const names = stranded.filter((name) => !isAsked(name));
-  if (run.apiVersion !== "v2" || names.length === 0) return [];
+  if (names.length === 0) return [];
   const doubt = {
     what: say`${quotedList(names)} lost all pods, and no probe shows a recovery while the node was down.`,
     advice: say`To measure the recovery, add a probe that sends requests, or watch StatefulSets too.`,

@@ -8,14 +8,14 @@ import {
   type Some,
   some,
 } from "../../../test/support/run-facts.ts";
-import { all, type Behaviour, down, OLDEST_RULES } from "../../../test/support/synthetic-run.ts";
+import { all, type Behaviour, down } from "../../../test/support/synthetic-run.ts";
 import type { RecoveryKind } from "../../core/fields.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import type { Text } from "../../text/say.ts";
 import type { Collected } from "../fold/collect.ts";
 import type { Evidence, FaultWindow } from "../recovery.ts";
 import type { Intervention } from "./interventions.ts";
-import { appendCredit, nameRecoverer, undoCaveats } from "./recoverer.ts";
+import { appendCredit, nameRecoverer } from "./recoverer.ts";
 
 type Result = Some<ObjectiveResult<Text>>;
 
@@ -144,28 +144,16 @@ test("a short calm before the undo is no recovery", () => {
   });
 });
 
-test.each<[string, Partial<FaultWindow>, boolean, Result, boolean]>([
-  ["undone too soon", by("undo", 14_999), true, {}, true],
-  ["held long enough", by("undo", 15_000), true, {}, false],
-  ["never undone", by("procedure", 11_000), true, {}, false],
-  ["of a v1 playbook", by("undo", 11_000), false, {}, false],
-  ["not one to survive", { ...by("undo", 11_000), goal: "come-back" }, true, {}, false],
-  ["judged for redundancy", by("undo", 11_000), true, of("redundancyRestored"), false],
-])("no outage was seen in a fault that was %s", (_name, window, isV2, result, isVoid) => {
+test.each<[string, Partial<FaultWindow>, Result, boolean]>([
+  ["undone too soon", by("undo", 14_999), {}, true],
+  ["held long enough", by("undo", 15_000), {}, false],
+  ["never undone", by("procedure", 11_000), {}, false],
+  ["not one to survive", { ...by("undo", 11_000), goal: "come-back" }, {}, false],
+  ["judged for redundancy", by("undo", 11_000), of("redundancyRestored"), false],
+])("no outage was seen in a fault that was %s", (_name, window, result, isVoid) => {
   expect(
-    name({ goal: "survive", ...window }, { unseen: true, ...result }, {}, { ...OUTAGE, isV2 }),
+    name({ goal: "survive", ...window }, { unseen: true, ...result }, {}, OUTAGE),
   ).toMatchObject(
     isVoid ? { verdict: "inconclusive", remedy: hold("until-recovered") } : { verdict: "met" },
   );
-});
-
-test.each<[Result, number]>([
-  [{}, 1],
-  [{ verdict: "missed" }, 0],
-  [{ recoveredBy: "system" }, 0],
-  [of("redundancyRestored"), 0],
-])("only a stored pass that the undo earned gets a caveat (%#)", (more, count) => {
-  const objectives = some<ObjectiveResult<Text>[]>([MET, { ...MET, recoveredBy: "undo", ...more }]);
-  expect(undoCaveats(objectives, { ...OUTAGE, rules: OLDEST_RULES })).toHaveLength(count);
-  expect(undoCaveats(objectives, OUTAGE)).toEqual([]);
 });

@@ -7,7 +7,6 @@ import { isEtcdProbe } from "../../core/probe-traits.ts";
 import { isCustomerProbe } from "../../core/records/customers.ts";
 import type { Remedy } from "../../core/records/finding.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import { advisedSentences } from "../../text/advised.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -227,10 +226,10 @@ function adviseOnHold(
 function requireLongEnough(
   result: ObjectiveResult<Text>,
   window: FaultWindow,
-  { isV2, rules }: Evidence,
+  { rules }: Evidence,
 ): ObjectiveResult<Text> {
   const heldMs = (findSurvivalUndo(window) ?? Infinity) - window.faultAtMs;
-  if (!isV2 || !isServiceRto(result.spec) || heldMs >= rules.recoveredForMs) return result;
+  if (!isServiceRto(result.spec) || heldMs >= rules.recoveredForMs) return result;
   const doubt = {
     what: say`The fault was undone after ${formatDuration(heldMs)}, too soon to show anything.`,
     advice: say`Keep the fault in place for at least ${formatDuration(rules.recoveredForMs)}.`,
@@ -256,22 +255,6 @@ function listFailing(
     wasFailingAt(timeline, faultAtMs, atMs),
   );
   return quotedList(failing.map(({ series }) => nameProbe(series.probe, evidence)));
-}
-
-/** Runs up to 0.4 didn't record whether their fault was one to survive. */
-export function undoCaveats(
-  objectives: readonly ObjectiveResult<Text>[],
-  { rules }: Evidence,
-): readonly Text[] {
-  const isMetByUndo = objectives.some(
-    ({ spec, verdict, recoveredBy }) =>
-      isServiceRto(spec) && verdict === "met" && recoveredBy === "undo",
-  );
-  return isMetByUndo && !hasRule(rules, "harms")
-    ? [
-        say`This run doesn't show whether the service would have recovered with the fault still in place.`,
-      ]
-    : [];
 }
 
 /** A blip during a later runbook doesn't make that the one that ended the judged outage. */

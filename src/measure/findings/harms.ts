@@ -63,7 +63,7 @@ export function harmDrafts(harms: readonly Settled[], run: HarmedRun): readonly 
           say`the playbook accepts "${draft.subject}": ${storedEnglish(worst.by ?? "")}`,
         ),
       };
-    const verdict = blocksPass(worst, collected) ? "inconclusive" : null;
+    const verdict = blocksPass(worst) ? "inconclusive" : null;
     if (worst.kind === "unfinished-check") return { ...draft, verdict };
     return {
       ...draft,

@@ -74,7 +74,7 @@ function fitRemedy(draft: Draft, collected: Collected): NextStep<Text> | null {
     same,
     run,
   );
-  // Runs up to 0.5 don't say how they were started, and only the user knows another target.
+  // A run may not say how it was started, and only the user knows another target.
   const isKnown = run.invocation !== undefined && remedy?.change !== "target";
   return { ...step, commands: isKnown ? listCommands(rerun, collected) : [] };
 }

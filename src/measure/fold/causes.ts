@@ -1,14 +1,12 @@
 // Finds cluster settings that explain a slow recovery. A setting is named only if the measured time
 // fits it.
 
-import { drilledPart } from "../../core/operations/index.ts";
 import { fencesNode } from "../../core/operations/nodes.ts";
 import { probeTraits } from "../../core/probe-traits.ts";
 import { isApplicationProbe } from "../../core/records/customers.ts";
 import type { ProbeRow } from "../../core/records/event.ts";
 import type { Eviction } from "../../core/records/eviction.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import { BARRIER_TEXT } from "../../core/target/placement.ts";
 import { NODE_GRACE, settingMs } from "../../core/target/settings.ts";
 import type { Advised } from "../../text/advised.ts";
@@ -72,7 +70,7 @@ export function likelyCauses(
     return [
       ...electionWaits(collected, window),
       ...leaseWaits(collected, window, rows),
-      ...evictionWaits(collected, window, awaited, promise.limitMs),
+      ...evictionWaits(collected, awaited, promise.limitMs),
     ]
       .filter(fits)
       .map(({ cause }) => cause);
@@ -95,8 +93,7 @@ function leaseWaits(
   rows: readonly ProbeRow[],
 ): readonly Wait[] {
   // etcd and the API answer without a scheduler or controller manager.
-  if (isStrict(collected) && rows.every(({ type }) => probeTraits(type).answeredBy !== undefined))
-    return [];
+  if (rows.every(({ type }) => probeTraits(type).answeredBy !== undefined)) return [];
   return ["controller-manager", "scheduler"].flatMap((role) => {
     const [ms, retryMs = 0] = ["lease duration", "retry period"].map((name) =>
       settingMs(collected.facts, `${role.replace("-", " ")} ${name}`),
@@ -108,10 +105,6 @@ function leaseWaits(
     };
     return [{ minMs: ms, maxMs: ms + 2 * retryMs, cause }];
   });
-}
-
-function isStrict({ run }: Collected): boolean {
-  return hasRule(run.rules, "helpfulCauses");
 }
 
 /** The workloads whose pods must be replaced before these probes succeed again. */
@@ -145,17 +138,7 @@ export function explainHold({ name, heldBy }: Eviction, isFenced: boolean): Advi
 }
 
 /** Undefined if a shorter one would not bring these workloads back. */
-function findTolerationMs(
-  collected: Collected,
-  { breaks }: FaultWindow,
-  awaited: readonly Eviction[],
-): number | undefined {
-  if (!isStrict(collected)) {
-    const losesNode = breaks
-      .map(drilledPart)
-      .some((part) => part === "machine" || part === "kubelet");
-    return losesNode ? settingMs(collected.facts, "default unreachable toleration") : undefined;
-  }
+function findTolerationMs(awaited: readonly Eviction[]): number | undefined {
   if (awaited.some(({ heldBy }) => heldBy !== undefined)) return undefined;
   const ms = Math.max(...awaited.map(({ toleratesMs }) => toleratesMs ?? Infinity));
   return Number.isFinite(ms) ? ms : undefined;
@@ -163,15 +146,14 @@ function findTolerationMs(
 
 function evictionWaits(
   collected: Collected,
-  window: FaultWindow,
   awaited: readonly Eviction[],
   limitMs: number,
 ): readonly Wait[] {
   const graceMs = settingMs(collected.facts, NODE_GRACE);
-  const tolerationMs = findTolerationMs(collected, window, awaited);
+  const tolerationMs = findTolerationMs(awaited);
   if (graceMs === undefined || tolerationMs === undefined) return [];
   const cause =
-    isStrict(collected) && graceMs >= limitMs
+    graceMs >= limitMs
       ? {
           what: say`Likely cause: Kubernetes waits ${formatDuration(graceMs)} for an unresponsive node, which alone uses up the limit.`,
           advice: say`Raise the limit, or lower both --node-monitor-grace-period and the pods' tolerationSeconds.`,
@@ -196,5 +178,5 @@ function leaderChanged(
   const before = seen.findLast(({ atMs }) => atMs <= faultAtMs);
   const next = seen.find(({ holder, atMs }) => atMs > faultAtMs && holder !== before?.holder);
   if (before === undefined || next === undefined) return false;
-  return !isStrict(collected) || next.atMs - faultAtMs >= waitMs / 2;
+  return next.atMs - faultAtMs >= waitMs / 2;
 }

@@ -1,32 +1,23 @@
 // Lists a run's caveats: sentences that say where a pass shows less than it suggests. They never
-// change the verdict, because a stored run must keep the outcome in its ledger and attestation.
+// change the verdict.
 
-import type { ObjectiveResult } from "../../core/records/record.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { layerTimelines, reachedApplication } from "../layers.ts";
-import { tooFewRequests } from "../objectives.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
 import { undeliveredSamples } from "../samples/trusted-series.ts";
 
 /** A sentence for each measurement that shows less than "passed" suggests. */
-export function listCaveats(
-  evidence: Evidence,
-  objectives: readonly ObjectiveResult<Text>[],
-): readonly Text[] {
+export function listCaveats(evidence: Evidence): readonly Text[] {
   const dead = pickTimelines(evidence, []).timelines.filter(
     ({ acksMs, failedDueMs }) => acksMs.length === 0 && failedDueMs.length > 0,
-  );
-  const few = objectives.flatMap(({ spec, verdict }) =>
-    verdict === "met" ? (tooFewRequests(spec, evidence) ?? []) : [],
   );
   return [
     ...dead.map(
       ({ series }) => say`Probe "${series.probe}" never succeeded, so it measured nothing.`,
     ),
-    ...few.map(({ why }) => sentence(why)),
     ...undeliveredSamples(evidence),
     ...noRequestsCaveat(evidence),
   ];

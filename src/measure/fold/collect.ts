@@ -30,8 +30,6 @@ import { mergeFields } from "../judges/merge-fields.ts";
 import type { Sighting } from "../leaders.ts";
 import type { Observed } from "../recovery.ts";
 import { collectSeries, type Series, type SeriesCollector } from "../series.ts";
-import { upgradeEvent } from "./old/index.ts";
-import { withRequestTarget } from "./old/request-label.ts";
 import { withoutSkipped } from "./without-skipped.ts";
 
 /** Everything the journal records about one step. */
@@ -102,7 +100,7 @@ export interface Collected {
   readonly ledgers: readonly DataLedgerCheck[];
   /** Result of the last scan; null if there was none. */
   readonly residue: readonly Residue[] | null;
-  /** Result of the last check; absent without Kubernetes, and up to 0.5. */
+  /** Result of the last check; absent without Kubernetes. */
   readonly down?: EventData<"down.checked">;
   readonly podFates: EventData<"pods.explained">["found"];
   readonly aborted: EventData<"aborted"> | null;
@@ -144,14 +142,13 @@ export function collect(events: Iterable<RunEvent>): Collected {
   const steps = new Map<string, DraftStep>();
   let samples: SeriesCollector | null = null;
   const late: EventData<"samples">[] = [];
-  for (const stored of { [Symbol.iterator]: () => iterator }) {
-    const event = upgradeEvent(stored, draft.run.rules);
+  for (const event of { [Symbol.iterator]: () => iterator }) {
     countEvent(draft, event);
     if (event.type === "probes.started") samples = collectSeries(event.data.rows);
     if (event.type === "samples" && draft.recoverStarted !== null) late.push(event.data);
     else if (event.type === "samples") samples?.add(event.data.row, event.data.shots);
     if (isStepEvent(event)) noteStep(ensureStep(steps, event.data.step), event);
-    if (!isRawMeasurement(event)) draft.entries.push(stored);
+    if (!isRawMeasurement(event)) draft.entries.push(event);
     noteRun(draft, event);
   }
   return {
@@ -285,7 +282,7 @@ const COLLECTORS: { readonly [T in EventType]?: (draft: DraftRun, event: EventOf
   "run.finished": (draft, { data, ts, atMs }) => {
     draft.finished = { ...data, ts, atMs };
   },
-  "probe.placed": (draft, { data }) => draft.placed.push(withRequestTarget(data)),
+  "probe.placed": (draft, { data }) => draft.placed.push(data),
   "probe.clock": (draft, { data }) => draft.clocks.push(data),
   "probe.skipped": (draft, { data }) => draft.skipped.push(data),
   "step.undone": (draft) => {

@@ -8,11 +8,11 @@ import type { RunEvent } from "../../core/records/event.ts";
 import type { Finding } from "../../core/records/finding.ts";
 import { listNotChecked } from "../../core/records/not-checked.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
-import { hasRule } from "../../core/records/rules.ts";
+import { digestResult } from "../../core/records/result-digest.ts";
 import { sentence } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { worstVerdict } from "../checkers/checker.ts";
-import { appendCredit, nameRecoverer, undoCaveats } from "../credit/recoverer.ts";
+import { appendCredit, nameRecoverer } from "../credit/recoverer.ts";
 import { summarizeCustomers, viewCustomers } from "../customers.ts";
 import { type JudgedRun, listRunFindings } from "../findings/list.ts";
 import { summarizeProbe } from "../gaps.ts";
@@ -37,7 +37,6 @@ import { listProbeErrors } from "../probe-errors.ts";
 import { reachCaveats, reachRemarks, requireWatchedPods } from "../reach.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
 import { restoredAge } from "../restored-age.ts";
-import { lossCaveats } from "../rpo.ts";
 import { runnerTimelines } from "../samples/trusted-series.ts";
 import { describeUnreadPods } from "../samples/unread-pods.ts";
 import { voidIfStarved } from "../starvation.ts";
@@ -71,6 +70,7 @@ export interface Judgement {
   readonly reasons: readonly string[];
   /** By objective id. */
   readonly verdicts: Readonly<Record<string, Verdict>>;
+  readonly resultDigest: string;
 }
 
 /**
@@ -133,8 +133,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     findings: listed.findings,
     guards: collected.guards,
     ...(collected.approval === null ? {} : { approval: collected.approval }),
-    // Versions up to 0.1.0 stopped the clock before the last poll, so a check that passed at once
-    // has no known duration.
+    // A check that took no time on the clock has no known duration.
     assertions: collected.assertions.map((check) =>
       check.tookMs === 0 ? { ...check, tookMs: null } : check,
     ),
@@ -205,6 +204,7 @@ export function judge(events: Iterable<RunEvent>): Judgement {
     byGuard,
     reasons: reasons.map((reason) => messageText(reason)),
     verdicts: Object.fromEntries(objectives.map(({ spec, verdict }) => [spec.id, verdict])),
+    resultDigest: digestResult({ outcome, leftBroken, objectives }),
   };
 }
 
@@ -254,14 +254,11 @@ function createStrictJudge(
         : [],
     ),
   );
-  const restored = hasRule(collected.run.rules, "lossBounds") && {
-    restored: restoredAge(collected),
-  };
   const sentinel = {
     check: collected.data,
     everyMs: collected.sentinel?.everyMs ?? null,
     proofs,
-    ...restored,
+    restored: restoredAge(collected),
   };
   const dataLedgers = dataLedgersByProbe(collected);
   const review = (
@@ -318,12 +315,7 @@ function gatherFindings(
     ...listLostLeaders(collected.leases, evidence),
     ...listBrokenPaths(collected.paths, evidence),
   ].map((harm) => settleHarm(harm, collected, evidence));
-  const weakened = [
-    ...lossCaveats(collected, objectives),
-    ...reachCaveats(collected, evidence, objectives),
-    ...listCaveats(shown, objectives),
-    ...undoCaveats(objectives, evidence),
-  ];
+  const weakened = [...reachCaveats(collected, evidence, objectives), ...listCaveats(shown)];
   const unwatched = [
     ...(collected.run.unwatched ?? []).map((why) => sentence(say`not watched: ${why}`)),
     ...heartbeatCaveats(collected.leases),
@@ -351,7 +343,7 @@ function gatherFindings(
     caveats: [
       ...opinions.flatMap((each) => each.caveats ?? []),
       ...weakened,
-      ...harmCaveats(harms, collected),
+      ...harmCaveats(harms),
       ...unwatched,
     ],
     warnings: [

@@ -1,16 +1,15 @@
 // Gathers what a run left unchecked, from its probes, its checks and each feature's judge.
 
 import { groupNotChecked, type NotChecked } from "../../core/records/not-checked.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import type { Opinion } from "../judges/run-judge.ts";
 import type { Collected } from "./collect.ts";
 
 /** Empty for a run that injected nothing, since it has no verdict to qualify. */
 export function gatherNotChecked(
-  { run, steps, skipped, assertions }: Collected,
+  { steps, skipped, assertions }: Collected,
   opinions: readonly Opinion[],
 ): readonly NotChecked[] {
-  if (!hasRule(run.rules, "wholeSubject") || steps.length === 0) return [];
+  if (steps.length === 0) return [];
   const probes = skipped
     .filter(({ isUnneeded, lacksKubernetes }) => isUnneeded !== true && lacksKubernetes !== true)
     .map(({ probe }) => probe);

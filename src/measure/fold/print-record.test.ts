@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { printedRun } from "../../../test/support/printed-run.ts";
-import { crashRun, OLDEST_RULES } from "../../../test/support/synthetic-run.ts";
+import { crashRun } from "../../../test/support/synthetic-run.ts";
 import { errorText } from "../../core/errors.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import type { RunRecord } from "../../core/records/record.ts";
@@ -69,9 +69,10 @@ test.each([ENGLISH, CHINESE])(
       "because",
       joinClauses(say`member ${"m8"} is down`, say`member ${"m9"} is down`),
     );
-    const events = crashRun({ undoVerified: false, started: { rules: OLDEST_RULES } }).map(
-      (event) =>
-        event.type === "step.undone" ? { ...event, data: { ...event.data, ...why } } : event,
+    const events = crashRun({ undoVerified: false }).map((event) =>
+      event.type === "step.undone"
+        ? { ...event, data: { ...event.data, ...why, summary: say`member ${"m8"} is down` } }
+        : event,
     );
     const { verdict } = printedRun(events, { head: "", problem: null, language: text });
     expect([verdict.includes("m8"), verdict.includes("m9")]).toEqual([true, false]);

@@ -1,5 +1,4 @@
-// Renders a folded run in the reader's language. User-written text and text recorded by version 0.1
-// stay unchanged.
+// Renders a folded run in the reader's language. User-written text stays unchanged.
 import { isExampleSource } from "../../core/example-source.ts";
 import { recordedLimits } from "../../core/limits.ts";
 import type { Plan } from "../../core/plan.ts";
@@ -42,8 +41,8 @@ export function printRecord(record: RunRecord<Text>, language: Language = ENGLIS
     facts: facts && printFacts(facts, language),
     reasons: record.reasons.map(print),
     verdict: print(record.verdict),
-    ...(headline !== undefined && { headline: print(headline) }),
-    ...(findings && { findings: findings.map((each) => printFinding(each, language)) }),
+    headline: print(headline),
+    findings: findings.map((each) => printFinding(each, language)),
     guards: record.guards.map((guard) => printField(guard, "detail", language)),
     assertions: record.assertions.map(({ titleMessage, ...check }) => ({
       ...printField(check, "observed", language),

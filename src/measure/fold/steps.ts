@@ -4,6 +4,7 @@
 import { RECOVERY_KINDS, type RecoveryKind } from "../../core/fields.ts";
 import { isServiceRto } from "../../core/objective.ts";
 import { isLastingChange, type Op, opFacts } from "../../core/operations/index.ts";
+import { undoneByTimerAt } from "../../core/records/fired-timer.ts";
 import type { Recovery, StepResult } from "../../core/records/record.ts";
 import { recordedProblem, recordedText } from "../../core/records/recorded.ts";
 import { measuresCluster } from "../../core/records/run-started.ts";
@@ -19,7 +20,6 @@ import { discardUnreadPods } from "../samples/unread-pods.ts";
 import { anySeries, type Series } from "../series.ts";
 import { makeTimeline, type Timeline } from "../timeline.ts";
 import type { Collected, StepFacts } from "./collect.ts";
-import { undoneByTimerAt } from "./fired-timer.ts";
 import { discardRelayed } from "./relay.ts";
 
 export interface MeasuredRun {
@@ -34,11 +34,7 @@ export function measureRun(collected: Collected): MeasuredRun {
   const rows: Timeline[] = [];
   const windows = faultWindows(collected);
   const trusted = collected.series.map((series) =>
-    trustedSeries(
-      discardUnreadPods(discardRelayed(series, collected), collected.run.rules),
-      collected,
-      windows,
-    ),
+    trustedSeries(discardUnreadPods(discardRelayed(series, collected)), collected, windows),
   );
   const byProbe = new Map(
     [...Map.groupBy(trusted, ({ probe }) => probe)].map(([probe, own]) => [
@@ -73,7 +69,6 @@ export function measureRun(collected: Collected): MeasuredRun {
       intactAtEnd: finalDataCheck(collected),
       recoveredForMs: run.rules.recoveredForMs,
       rules: run.rules,
-      isV2: run.apiVersion === "v2",
       endMs,
     },
     rows,

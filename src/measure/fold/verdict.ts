@@ -17,7 +17,7 @@ const DECIDING_VERDICT: Partial<Record<Outcome, Verdict>> = { passed: "met", fai
 
 type Worded = Readonly<Record<"verdict" | "headline", Text>>;
 
-const OUTCOME_WORD = {
+export const OUTCOME_WORD = {
   passed: say`Passed`,
   failed: say`Failed`,
   inconclusive: say`Inconclusive`,

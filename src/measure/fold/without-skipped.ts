@@ -6,9 +6,9 @@ import { declaredProbe, type ProbeSkipped } from "../../core/records/customers.t
 import type { ProbeRow } from "../../core/records/event.ts";
 import type { RunStarted } from "../../core/records/run-started.ts";
 
-/** One that has no probe left is dropped. In v2, any other is judged by its remaining probes. */
+/** One that has no probe left is dropped. Any other is judged by its remaining probes. */
 export function withoutSkipped(
-  { objectives, apiVersion }: RunStarted,
+  { objectives }: RunStarted,
   skipped: readonly ProbeSkipped[],
   rows: readonly ProbeRow[],
 ): readonly ObjectiveSpec[] {
@@ -24,7 +24,6 @@ export function withoutSkipped(
     }
     if (spec.optional !== true || spec.probes.length === 0) return spec;
     const probes = spec.probes.filter((id) => !wasSkipped(id));
-    if (probes.length === 0) return [];
-    return apiVersion === "v2" ? { ...spec, probes } : spec;
+    return probes.length === 0 ? [] : { ...spec, probes };
   });
 }

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { mentions } from "../../../test/support/message-values.ts";
 import { inEnglish, measureCrash, runWith } from "../../../test/support/run-facts.ts";
-import { OLDEST_RULES } from "../../../test/support/synthetic-run.ts";
 import type { ClientPath, PathsChecked } from "../../core/records/client-paths.ts";
 import { describeUndecided, listBrokenPaths, pathCaveats } from "./client-paths.ts";
 
@@ -46,7 +45,6 @@ test.each<[Partial<PathsChecked>, boolean, object, string]>([
       ...fields,
     },
   ]);
-  expect(listBrokenPaths(checks, { ...EVIDENCE, rules: OLDEST_RULES })).toEqual([]);
 });
 
 test("a check is undecided for the longest time and the longest hold of any path", () => {

@@ -7,7 +7,6 @@ import {
   type PathGroup,
   type PathsChecked,
 } from "../../core/records/client-paths.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import { advisedSentences } from "../../text/advised.ts";
 import { sentence } from "../../text/layout.ts";
 import { joinNames, joinTexts } from "../../text/lists.ts";
@@ -20,9 +19,8 @@ import type { Evidence } from "../recovery.ts";
 
 export function listBrokenPaths(
   checks: readonly PathsChecked[],
-  { windows, rules }: Evidence,
+  { windows }: Evidence,
 ): readonly Harm<Text>[] {
-  if (!hasRule(rules, "clientPaths")) return [];
   return checks.flatMap(({ step, phase, broken, undecided }) => {
     const window = windows.find(({ stepId }) => stepId === step);
     const when =

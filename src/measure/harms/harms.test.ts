@@ -20,9 +20,7 @@ import { foldRun } from "../fold/fold.ts";
 import { printRecord } from "../fold/print-record.ts";
 
 const UP: Behaviour = () => 2;
-const V2 = { apiVersion: "v2" } as const;
 const RULES = { ...CURRENT_RULES, recoverWithinMs: 10_000 };
-const STORED = { rules: { ...RULES, version: 3 } };
 const RTO_30S = {
   ...RTO_5S,
   promise: { kind: "rto", limitMs: 30_000, of: "serviceRestored" },
@@ -55,14 +53,13 @@ const everyThird =
     dueMs >= fromMs && dueMs < toMs && dueMs % 300 === 0 ? FAILED : 2;
 
 test.each([
-  ["stays down", down(10_000, Infinity), "failed", "failed"],
-  ["goes on failing in part", everyThird(10_000, Infinity), "failed", "failed"],
-  ["comes back", down(10_000, 14_000), "passed", "inconclusive"],
-  ["fails once", down(12_000, 12_100), "passed", "inconclusive"],
-  ["fails its last request", down(39_900, Infinity), "passed", "inconclusive"],
-])("an unjudged page that %s", (_what, page, v1, v2) => {
-  expect([{}, V2].map((started) => fold(UP, page, { started }).outcome)).toEqual([v1, v2]);
-  expect(fold(UP, page, { started: STORED }).verdict).toMatch(/^Passed.* Not judged: /);
+  ["stays down", down(10_000, Infinity), "failed"],
+  ["goes on failing in part", everyThird(10_000, Infinity), "failed"],
+  ["comes back", down(10_000, 14_000), "inconclusive"],
+  ["fails once", down(12_000, 12_100), "inconclusive"],
+  ["fails its last request", down(39_900, Infinity), "inconclusive"],
+])("an unjudged page that %s", (_what, page, outcome) => {
+  expect(fold(UP, page).outcome).toBe(outcome);
 });
 
 test("a page that stays down is not back to normal, and only an unlimited acceptance covers it", () => {
@@ -100,16 +97,6 @@ test.each([
   ]);
 });
 
-test("a stored run that the undo made pass keeps its outcome, with a caveat", () => {
-  const events = crashRun({
-    behave: down(10_000, 25_200),
-    started: { ...STORED, objectives: [RTO_30S] },
-  });
-  expect(printRecord(foldRun(events, { head: "", problem: null })).verdict).toMatch(
-    /^Passed.* would have recovered with the fault still in place/,
-  );
-});
-
 test.each([
   [12_000, /^Service recovered/],
   [25_000, /^"kept" recovered/],
@@ -138,8 +125,7 @@ test("a database's RPO doesn't cover etcd's lost writes", () => {
       started: { objectives: [{ ...RPO_0, probes: ["db"] }], ...started },
     });
   const unjudged = "400 acknowledged writes were lost, and no objective sets a limit.";
-  expect(settle({}).reasons).toContain(unjudged);
-  expect(settle(STORED).reasons).not.toContain(unjudged);
+  expect(settle({}).reasons).toContainEqual(expect.stringContaining(unjudged));
   expect(settle({ accept: [{ lostWrites: "etcd", reason: "r" }] }).harms).toMatchObject([
     { status: "accepted" },
   ]);
@@ -182,7 +168,6 @@ test("adding harm to a journal never improves its outcome", () => {
   const ranks = new Set<number>();
   for (let round = 0; round < 300; round++) {
     const started = {
-      ...pick<object>({}, V2),
       objectives: pick(
         [],
         [RTO_5S],

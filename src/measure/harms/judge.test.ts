@@ -1,11 +1,9 @@
 import { expect, test } from "vitest";
-import { objective, rto } from "../../../test/support/judged-run.ts";
 import { mentions } from "../../../test/support/message-values.ts";
 import { inEnglish, runWith, type Some, some } from "../../../test/support/run-facts.ts";
-import { OLDEST_RULES } from "../../../test/support/synthetic-run.ts";
 import { ETCD_STORE, type SettledHarm } from "../../core/harm.ts";
 import type { Collected } from "../fold/collect.ts";
-import { blocksPass, checkHarms, harmCaveats } from "./judge.ts";
+import { checkHarms, harmCaveats } from "./judge.ts";
 
 type Harm = SettledHarm;
 
@@ -27,22 +25,6 @@ const outage = (subject: string, durationMs: number, more: Partial<Harm> = {}): 
   ...more,
 });
 const UNFINISHED: Harm = { ...LOSS, kind: "unfinished-check", summary: "unfinished" };
-const V2 = { run: { apiVersion: "v2" } } as const;
-const WITH_RPO = { objectives: [rto(1), objective({ kind: "rpo-writes", limit: 0 })] };
-const STORED = { run: { rules: OLDEST_RULES } };
-
-test.each<[string, Harm, Some<Collected>, boolean]>([
-  ["judged harm", { ...LOSS, status: "judged" }, V2, false],
-  ["an outage in v2", outage("web", 1), V2, true],
-  ["an outage in v1", outage("web", 1), {}, false],
-  ["an unfinished check of a database", { ...UNFINISHED, subject: "db" }, {}, true],
-  ["one of etcd", UNFINISHED, {}, false],
-  ["etcd's loss beside another store's RPO", LOSS, WITH_RPO, true],
-  ["the same in a stored run", LOSS, { ...WITH_RPO, ...STORED }, false],
-  ["a stored run's loss without any RPO", LOSS, STORED, true],
-])("whether a pass is blocked by %s", (_name, harm, facts, blocks) => {
-  expect(blocksPass(harm, runWith(facts))).toBe(blocks);
-});
 
 const check = (facts: Some<Collected>, ...harms: Harm[]) =>
   inEnglish(checkHarms(some({ harms, collected: runWith(facts) })));
@@ -60,13 +42,12 @@ test("failed harm comes first, then each store's, with the objective that would 
     UNFINISHED,
     outage("web", 1, { status: "failed" }),
   ];
-  expect(check({ ...V2, ledgers }, ...harms)).toEqual([
+  expect(check({ ledgers }, ...harms)).toEqual([
     { verdict: "missed", text: "web failed" },
     doubt(/^3 ack.*\{ rpo: LIMIT \}.*lostWrites: etcd,/, { lostWrites: 3 }),
     doubt(/^In "db".*probes: \[db\].*lostWrites: db,/),
     doubt(/^unfinished$/),
   ]);
-  expect(check({}, LOSS)).toEqual([doubt(/sets a limit\.$/, { lostWrites: 3 })]);
 });
 
 test.each<[Harm[], string[], RegExp]>([
@@ -79,15 +60,12 @@ test.each<[Harm[], string[], RegExp]>([
   ],
 ])("unjudged probes are one doubt, about the longest harm (%#)", (harms, accepted, text) => {
   const accept = accepted.map((probe) => ({ probe }));
-  expect(check({ run: { ...V2.run, accept } }, ...harms)).toEqual([doubt(text)]);
+  expect(check({ run: { accept } }, ...harms)).toEqual([doubt(text)]);
 });
 
-test("the caveats are the worst unjudged harm, data first, and the worst accepted one", () => {
+test("the only caveat is the worst accepted harm", () => {
   const accepted = [1, 3, 2].map((ms) => outage(`p${ms}`, ms, { status: "accepted", by: "known" }));
   const harms = [outage("a", 9), UNFINISHED, outage("b", 99), LOSS, ...accepted];
-  expect(inEnglish(harmCaveats(harms, runWith()))).toEqual([
-    mentions("Not judged: unfinished", "2 more"),
-    mentions("known", "p3"),
-  ]);
-  expect(harmCaveats([LOSS, outage("a", 1, { status: "judged" })], runWith())).toEqual([]);
+  expect(inEnglish(harmCaveats(harms))).toEqual([mentions("known", "p3")]);
+  expect(harmCaveats([LOSS, outage("a", 1, { status: "judged" })])).toEqual([]);
 });

@@ -3,7 +3,6 @@
 
 import { ETCD_STORE, type SettledHarm } from "../../core/harm.ts";
 import { declaredProbe } from "../../core/records/customers.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import { asClause, sentence, storedEnglish } from "../../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { type Checked, type CheckResult, results } from "../checkers/checker.ts";
@@ -15,7 +14,7 @@ type Settled = SettledHarm<Text>;
 
 export function checkHarms({ harms, collected }: Checked): readonly CheckResult[] {
   const failed = harms.filter(({ status }) => status === "failed").map(({ summary }) => summary);
-  const open = harms.filter((harm) => blocksPass(harm, collected));
+  const open = harms.filter(blocksPass);
   const data = open
     .filter(({ step }) => step === undefined)
     .map(
@@ -32,22 +31,13 @@ export function checkHarms({ harms, collected }: Checked): readonly CheckResult[
   ];
 }
 
-/** In v1, only data has to be judged. */
-export function blocksPass(
-  { status, kind, subject, step }: Settled,
-  { run, objectives }: Collected,
-): boolean {
-  if (status !== "not-judged") return false;
-  if (run.apiVersion === "v2") return true;
-  if (step !== undefined) return false;
-  if (subject !== ETCD_STORE) return true;
-  const hasAnyRpo = objectives.some(({ promise }) => promise.kind.startsWith("rpo"));
-  return kind === "lost-data" && (hasRule(run.rules, "harms") || !hasAnyRpo);
+export function blocksPass({ status }: Settled): boolean {
+  return status === "not-judged";
 }
 
 function describeUnjudgedData(
   { kind, subject, count, summary }: Settled,
-  { ledgers, run }: Collected,
+  { ledgers }: Collected,
 ): Text {
   if (kind !== "lost-data") return summary;
   const dataLedger = ledgers.find(({ probe }) => probe === subject);
@@ -55,9 +45,7 @@ function describeUnjudgedData(
   const fact = dataLedger === undefined ? sentence(lost) : dataLedgerSentence(dataLedger, lost);
   const objective =
     dataLedger === undefined ? "{ rpo: LIMIT }" : `{ rpo: LIMIT, probes: [${subject}] }`;
-  return run.apiVersion === "v2"
-    ? joinSentences(fact, describeAdvice(objective, `lostWrites: ${subject}`))
-    : fact;
+  return joinSentences(fact, describeAdvice(objective, `lostWrites: ${subject}`));
 }
 
 function describeUnjudgedProbes(open: readonly Settled[], { run }: Collected): readonly Text[] {
@@ -94,16 +82,9 @@ function worstFirst(harms: readonly Settled[]): readonly Settled[] {
   return harms.toSorted((a, b) => isData(b) - isData(a) || b.durationMs - a.durationMs);
 }
 
-/** For the headline: harm that didn't decide the outcome. */
-export function harmCaveats(harms: readonly Settled[], collected: Collected): readonly Text[] {
-  const [worst, ...others] = worstFirst(
-    harms.filter((harm) => harm.status === "not-judged" && !blocksPass(harm, collected)),
-  );
-  const accepted = worstFirst(harms.filter(({ status }) => status === "accepted")).slice(0, 1);
-  return [
-    ...(worst === undefined ? [] : [describeUnjudged(worst, others.length)]),
-    ...accepted.map(
-      ({ summary, by = "" }) => say`Accepted (${storedEnglish(by)}): ${asClause(summary)}`,
-    ),
-  ];
+/** For the headline: the worst harm that the playbook accepts. */
+export function harmCaveats(harms: readonly Settled[]): readonly Text[] {
+  return worstFirst(harms.filter(({ status }) => status === "accepted"))
+    .slice(0, 1)
+    .map(({ summary, by = "" }) => say`Accepted (${storedEnglish(by)}): ${asClause(summary)}`);
 }

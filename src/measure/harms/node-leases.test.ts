@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { mentions } from "../../../test/support/message-values.ts";
 import { inEnglish, measureCrash } from "../../../test/support/run-facts.ts";
-import { OLDEST_RULES } from "../../../test/support/synthetic-run.ts";
 import type { LeaderGap, LeasesChecked } from "../../core/records/nodes/node-leases.ts";
 import { heartbeatCaveats, listLostHeartbeats, listLostLeaders } from "./node-leases.ts";
 
@@ -59,9 +58,6 @@ test("leases are no harm without their fault, nor heartbeats in a stored run", (
   const ofOtherStep = checked({ step: "other", lost: NODES, leaderless: [gap("scheduler", 1)] });
   expect(listLostHeartbeats(ofOtherStep, EVIDENCE)).toEqual([]);
   expect(listLostLeaders(ofOtherStep, EVIDENCE)).toEqual([]);
-  expect(
-    listLostHeartbeats(checked({ lost: NODES }), { ...EVIDENCE, rules: OLDEST_RULES }),
-  ).toEqual([]);
 });
 
 const undecided = { ...NODES, neededHoldMs: 45_000 };

@@ -8,7 +8,6 @@ import {
   NODE_LEASES,
   type NodeGroup,
 } from "../../core/records/nodes/node-leases.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import { advisedSentences } from "../../text/advised.ts";
 import { joinNames, listNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -21,9 +20,8 @@ const SHOWN_NAMES = 3;
 
 export function listLostHeartbeats(
   checks: readonly LeasesChecked[],
-  { windows, rules }: Evidence,
+  { windows }: Evidence,
 ): readonly Harm<Text>[] {
-  if (!hasRule(rules, "nodeLeases")) return [];
   return checks.flatMap(({ step, lost }): readonly Harm<Text>[] => {
     const window = windows.find(({ stepId }) => stepId === step);
     if (lost === undefined || window === undefined) return [];

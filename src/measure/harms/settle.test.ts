@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ALWAYS_UP, objective, probeRows, rto } from "../../../test/support/judged-run.ts";
 import { measureCrash, runWith, type Some, some } from "../../../test/support/run-facts.ts";
-import { down, OLDEST_RULES } from "../../../test/support/synthetic-run.ts";
+import { down } from "../../../test/support/synthetic-run.ts";
 import { type Acceptance, ETCD_STORE, type Harm } from "../../core/harm.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import { type Evidence, findRecovery } from "../recovery.ts";
@@ -97,7 +97,6 @@ test.each<[Harm, Some<Acceptance>, boolean]>([
   expect([status === "accepted", by]).toEqual([isAccepted, isAccepted ? "known" : undefined]);
 });
 
-const STORED = { rules: OLDEST_RULES };
 const PODS = { ...OUTAGE, subject: "pods" };
 const TAKES_PODS = { windows: EVIDENCE.windows.map((each) => ({ ...each, takesPods: true })) };
 const onlooker = (probe: string): Partial<Evidence> => ({
@@ -109,8 +108,6 @@ test.each<[string, Harm, ObjectiveSpec[], Partial<Evidence>, string]>([
   ["a lost heartbeat", { ...OUTAGE, kind: "lost-heartbeat" }, [], {}, "failed"],
   ["a broken path", { ...OUTAGE, kind: "broken-path" }, [], {}, "failed"],
   ["a lasting outage", LASTING, [failures(999)], {}, "failed"],
-  ["a stored one with an objective", LASTING, [failures(999)], STORED, "judged"],
-  ["a stored one without", LASTING, [], STORED, "not-judged"],
   ["an onlooker's outage", OUTAGE, [], onlooker("web"), "judged"],
   ["an outage beside an onlooker", OUTAGE, [], onlooker("up"), "not-judged"],
   ["replicas that the fault took", PODS, [], TAKES_PODS, "fault"],

@@ -5,7 +5,6 @@ import { type Acceptance, ETCD_STORE, type Harm, type SettledHarm } from "../../
 import { countsRequests, isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
 import { isReplicasProbe } from "../../core/probe-traits.ts";
 import { declaredProbe } from "../../core/records/customers.ts";
-import { hasRule } from "../../core/records/rules.ts";
 import type { Text } from "../../text/say.ts";
 import type { Collected } from "../fold/collect.ts";
 import { boundDataLedgers, dataLedgersByProbe, limitsEtcdLoss } from "../ledgers.ts";
@@ -28,16 +27,13 @@ export function settleHarm(
       ? judgesStore(spec, harm.subject, collected)
       : judgesProbe(spec, harm, window, evidence),
   );
-  // Runs recorded before the "harms" rule keep their verdict: lasting harm didn't fail them.
-  const lastingHarmFails = hasRule(evidence.rules, "harms");
   // A share of good requests says nothing about a service that never returns.
-  if (objective !== undefined && (harm.lasts !== true || !lastingHarmFails))
+  if (objective !== undefined && harm.lasts !== true)
     return { ...harm, status: "judged", by: objective.id };
   const acceptance = collected.run.accept?.find((each) => accepts(each, harm, window));
   if (acceptance !== undefined) return { ...harm, status: "accepted", by: acceptance.reason };
-  if (harm.kind === "lost-heartbeat" || harm.kind === "broken-path")
+  if (harm.lasts === true || harm.kind === "lost-heartbeat" || harm.kind === "broken-path")
     return { ...harm, status: "failed" };
-  if (harm.lasts === true) return { ...harm, status: lastingHarmFails ? "failed" : "not-judged" };
   if (
     evidence.placed.some(({ probe, isOnlooker }) => probe === harm.subject && isOnlooker === true)
   )

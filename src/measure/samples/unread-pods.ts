@@ -3,7 +3,6 @@
 
 import { SAMPLE } from "../../core/probe.ts";
 import { isReplicasProbe } from "../../core/probe-traits.ts";
-import { hasRule, type Rules } from "../../core/records/rules.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { Evidence } from "../recovery.ts";
@@ -16,8 +15,8 @@ export function isUnreadStatus(type: string, code: number): boolean {
 }
 
 /** Marks each sample without a status as "not sampled". */
-export function discardUnreadPods(series: Series, rules: Rules): Series {
-  if (!isReplicasProbe(series.type) || !hasRule(rules, "unreadPods")) return series;
+export function discardUnreadPods(series: Series): Series {
+  if (!isReplicasProbe(series.type)) return series;
   let lostToApi = 0;
   const codes = series.codes.map((code) => {
     if (!isUnreadStatus(series.type, code)) return code;

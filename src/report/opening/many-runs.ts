@@ -156,7 +156,7 @@ export function openRuns(
 }
 
 function describePass(runs: readonly TabledRun[]): Text {
-  return runs.some(({ record }) => record?.findings?.some(({ isAccepted }) => isAccepted))
+  return runs.some(({ record }) => record?.findings.some(({ isAccepted }) => isAccepted))
     ? say`Every drill ran. Only known failures missed a limit.`
     : say`Every drill ran, and stayed within its limits.`;
 }
@@ -185,7 +185,7 @@ export function pickWorstRuns(runs: readonly TabledRun[]): readonly TabledRun[] 
       const status = worstOutcome(parts.map((part) => part.status));
       const worst = parts.filter((part) => part.status === status);
       const lead = rankAll(worst)[0]?.source;
-      const leading = worst.filter(({ record }) => record?.findings?.some((each) => each === lead));
+      const leading = worst.filter(({ record }) => record?.findings.some((each) => each === lead));
       return [...leading, ...worst, ...parts].slice(0, 1);
     },
   );

@@ -11,7 +11,7 @@ import { type Language, say, type Text } from "../../text/say.ts";
 import { splitLead } from "../../text/sentences.ts";
 import { shorten } from "../columns.ts";
 import { type Blocks, badge, type Inline, verdictBadge } from "../document/model.ts";
-import { bareVerdict, NO_VALUE } from "../format.ts";
+import { NO_VALUE } from "../format.ts";
 import { type RunEnding, shownVerdict } from "../run/no-result.ts";
 import { OUTCOME_TEXT } from "../terms.ts";
 import { describeOutcome, layOutOpening, type Opening } from "./opening.ts";
@@ -133,7 +133,7 @@ export function openRun(
   { isPage = false }: Pick<Opening, "isPage"> = {},
 ): Blocks {
   const { playbook, target } = record.run;
-  const opening = openWithFindings(record, record.findings ?? [], bareVerdict(record));
+  const opening = openWithFindings(record, record.findings, record.headline);
   const title = shorten(playbook.title, 160);
   const problem = record.journal.problem ?? say`the runner died, or is still running`;
   return layOutOpening(

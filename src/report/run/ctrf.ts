@@ -45,7 +45,7 @@ export function renderCtrf(record: RunRecord): string {
         },
         tests: cases.map((one) => ctrfTest(text(run.playbook.name), one)),
         extra: {
-          findings: JSON.parse(JSON.stringify(record.findings ?? []), (_key, value: unknown) =>
+          findings: JSON.parse(JSON.stringify(record.findings), (_key, value: unknown) =>
             typeof value === "string" ? text(value) : value,
           ) as unknown,
         },

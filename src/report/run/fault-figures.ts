@@ -13,7 +13,7 @@ export interface FaultFigures {
   readonly endedBy: Ender | null;
 }
 
-/** Empty for a record that a version up to 0.6 computed. */
+/** Empty for a record without `faults`. */
 export function faultFigures({ steps, faults = [] }: RunRecord): readonly FaultFigures[] {
   return steps.flatMap((step) => {
     const byProbe = faults.find((fault) => fault.step === step.id)?.interruptions;

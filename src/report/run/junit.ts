@@ -70,7 +70,7 @@ export function junitSuite(record: RunRecord): JunitSuite {
     ...(record.journal.salt === undefined
       ? []
       : [["firedrill.journal.salt", record.journal.salt] as const]),
-    ...(record.findings ?? []).flatMap(findingProperties),
+    ...record.findings.flatMap(findingProperties),
     ...record.objectives.flatMap(
       ({ spec, recoveredBy }): Pairs =>
         recoveredBy === undefined ? [] : [[`firedrill.recovered_by.${spec.id}`, recoveredBy]],

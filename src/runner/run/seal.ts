@@ -1,7 +1,9 @@
 // Ends a run: announces its verdict, and writes the journal's last events.
+
 import { recordField } from "../../core/records/recorded.ts";
 import { type Journal, readJournal } from "../../journal/journal.ts";
 import { judge } from "../../measure/fold/fold.ts";
+import { version } from "../../util/version.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { Announcer } from "../announce.ts";
 
@@ -29,5 +31,8 @@ export function sealJournal(journal: Journal, verdict: Verdict): void {
       verdicts: verdict.verdicts,
     },
   });
-  appendIfPossible(journal, { type: "run.sealed", data: { events: journal.count() } });
+  appendIfPossible(journal, {
+    type: "run.sealed",
+    data: { events: journal.count(), sealedBy: version(), resultDigest: verdict.resultDigest },
+  });
 }

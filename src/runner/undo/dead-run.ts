@@ -3,13 +3,13 @@
 import { opsSchema } from "../../core/operations/index.ts";
 import { describeChanges } from "../../core/records/changes.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
+import { firingTime } from "../../core/records/fired-timer.ts";
 import { findDirection, openIntents } from "../../core/records/open-intents.ts";
 import { describeUnknownStep, listUnknownSteps } from "../../core/records/unknown-steps.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { featureAftermathChecks } from "../../features/joined/aftermath-checks.ts";
 import { salvageJournal } from "../../journal/salvage.ts";
-import { firingTime } from "../../measure/fold/fired-timer.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
 import { turnOpenRestore } from "../../stored/open-restore.ts";
 import { messageText } from "../../text/say.ts";

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { z } from "zod";
 import type { KubeRole } from "../../core/kube/client.ts";
 import { isMessage, type Message } from "../../text/say.ts";
-import { storedMessage } from "../../text/stored.ts";
 
 /** Number of nodes with their own kubelet process. All other nodes share one. */
 const OWN_KUBELETS = 5;
@@ -12,9 +11,9 @@ export const REST_KUBELET = "kubelet-rest";
 /** The label by which `REST_KUBELET` selects its nodes. */
 export const REST_LABEL = { name: "firedrill.dev/kubelet", value: "rest" } as const;
 
-/** Dropped if a newer version wrote messages that this one can't parse. */
+/** Dropped if they are not messages. */
 export const limitTextsSchema = z
-  .array(z.union([z.string(), z.preprocess(storedMessage, z.custom<Message>(isMessage))]))
+  .array(z.union([z.string(), z.custom<Message>(isMessage)]))
   .optional()
   .catch(undefined);
 

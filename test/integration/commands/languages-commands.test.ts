@@ -1,26 +1,26 @@
 // Commands that read finished runs print Chinese, with no English left, when the flag or locale
 // asks for it. Otherwise they print English.
+
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { runCli } from "../../../src/cli/main.ts";
 import { generateKey } from "../../../src/evidence/keys.ts";
 import { writeReports } from "../../../src/evidence/reports.ts";
 import { captureIo } from "../../support/run-cli.ts";
+import { SAMPLES } from "../../support/sample-runs.ts";
 import { type SignedRun, sampleRuns, signedRun } from "../../support/signed-run.ts";
 
 const HAN = /[\u4e00-\u9fff]/;
 /** Three English words in a row. Names, IDs, commands and file names have fewer. */
 const ENGLISH = /[A-Za-z]{2,} [a-z]{2,} [a-z]{2,}/;
-const samples = fileURLToPath(new URL("../../fixtures/runs/", import.meta.url));
 
 let run: SignedRun;
 let broken: SignedRun;
 beforeAll(() => {
   run = signedRun();
   const other = sampleRuns.find((name) => !run.run.endsWith(name)) ?? "";
-  cpSync(join(samples, other), join(run.root, "reports", other), { recursive: true });
+  cpSync(join(SAMPLES, other), join(run.root, "reports", other), { recursive: true });
   writeReports(join(run.root, "reports", other));
   writeFileSync(join(run.root, "review.key"), generateKey(undefined).privatePem, { mode: 0o600 });
   writeFileSync(

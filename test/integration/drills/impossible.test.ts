@@ -16,7 +16,7 @@ import {
 } from "fast-check";
 import { expect, test } from "vitest";
 import type { EventBody, RunEvent } from "../../../src/core/records/event.ts";
-import { foldRunFolder } from "../../../src/evidence/reports.ts";
+import { readRunRecord } from "../../../src/evidence/read-run.ts";
 import { renderMarkdown, renderSummary } from "../../../src/report/run/document.ts";
 import { CHINESE } from "../../../src/text/languages.ts";
 import { ENGLISH } from "../../../src/text/say.ts";
@@ -197,5 +197,5 @@ const runs = ["reports/samples", "test/fixtures/recorded"]
   .filter((run) => existsSync(join(root, run, "events.jsonl")));
 
 test.each(runs)("%s contains no impossible statement", (run) => {
-  expect(findImpossible(foldRunFolder(join(root, run)))).toEqual([]);
+  expect(findImpossible(readRunRecord(join(root, run)))).toEqual([]);
 });

@@ -13,7 +13,7 @@ import { messageText } from "../../../src/text/say.ts";
 import { pod } from "../../support/fake-components.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
 import { printedRun } from "../../support/printed-run.ts";
-import { crashRun, intent, OLDEST_RULES, RTO_5S, row } from "../../support/synthetic-run.ts";
+import { crashRun, intent, RTO_5S, row } from "../../support/synthetic-run.ts";
 
 const { signal } = new AbortController();
 const registry = { drills, assertions, probes };
@@ -93,7 +93,7 @@ test.each(PICKS)("%s prefers a node with watched pods", async (step) => {
 
 const MISS: Reach = { lost: [], missedProbes: ["shop"], watchedNodes: ["w-2"] };
 
-function fold(reach: Reach, judgedBy = ["shop"], hasRule = true, promise = RTO_5S.promise) {
+function fold(reach: Reach, judgedBy = ["shop"], promise = RTO_5S.promise) {
   const objective: ObjectiveSpec = { ...RTO_5S, probes: judgedBy, promise };
   const rows = [
     row({ probe: "shop", type: "workload-ready" }),
@@ -104,7 +104,6 @@ function fold(reach: Reach, judgedBy = ["shop"], hasRule = true, promise = RTO_5
     rows: rows.map((each) => ({ row: each, behave: () => 2 })),
     started: {
       objectives: [objective],
-      rules: { ...OLDEST_RULES, ...(hasRule && { watchedPodsHit: true }) },
     },
     more: [[9996, { type: "step.intent", data: intent("s1", "Kill the leader", { reach }) }]],
   });
@@ -122,11 +121,7 @@ test("a fault that hit no watched pod is inconclusive where only pod status judg
     outcome: "inconclusive",
     verdict: expect.stringContaining("where the watched pods run (w-2)"),
   });
-  for (const record of [
-    fold(MISS, ["shop", "web"]),
-    fold(MISS, ["shop"], false),
-    fold({ ...MISS, hitsControlPlane: true }),
-  ])
+  for (const record of [fold(MISS, ["shop", "web"]), fold({ ...MISS, hitsControlPlane: true })])
     expect(record).toMatchObject({
       outcome: "passed",
       verdict: expect.stringContaining("did not affect any pod of the watched workloads"),
@@ -140,7 +135,7 @@ test("a fault that hit no watched pod is inconclusive where only pod status judg
 
 test("redundancy that was never lost is inconclusive if no watched pod was hit", () => {
   const outcome = (reach: Reach) =>
-    fold(reach, [], true, { kind: "rto", limitMs: 60_000, of: "redundancyRestored" }).outcome;
+    fold(reach, [], { kind: "rto", limitMs: 60_000, of: "redundancyRestored" }).outcome;
   expect([outcome(MISS), outcome({ lost: [] })]).toEqual(["inconclusive", "passed"]);
 });
 

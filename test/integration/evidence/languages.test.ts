@@ -1,5 +1,6 @@
 // Chinese reports leave none of our text in English and keep the page structure. English files
 // don't depend on the writer's language.
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,22 +14,22 @@ import * as render from "../../../src/cli/commands/report/render.ts";
 import { printRuns } from "../../../src/cli/print/runs.ts";
 import { terminalReporter } from "../../../src/cli/progress/reporter.ts";
 import { drills } from "../../../src/drills/index.ts";
-import { derivedFiles, foldRunFolder, renderRun } from "../../../src/evidence/reports.ts";
+import { readRunRecord } from "../../../src/evidence/read-run.ts";
+import { derivedFiles, renderRun } from "../../../src/evidence/reports.ts";
 import { verifyRun } from "../../../src/evidence/verify/verify.ts";
 import * as index from "../../../src/features/audit/cli/commands/report-index.ts";
 import { readJournal } from "../../../src/journal/journal.ts";
 import { displayWidth } from "../../../src/report/columns.ts";
-import { bareVerdict } from "../../../src/report/format.ts";
 import { plainProgress } from "../../../src/report/progress/plain.ts";
 import { renderSummary } from "../../../src/report/run/document.ts";
 import { CHINESE } from "../../../src/text/languages.ts";
 import { ENGLISH, messageText } from "../../../src/text/say.ts";
 import { layerOf } from "../../support/layer-of.ts";
 import { printedRun } from "../../support/printed-run.ts";
-import { sampleRuns, signedRun } from "../../support/signed-run.ts";
+import { SAMPLES } from "../../support/sample-runs.ts";
+import { inEnglish, sampleRuns, signedRun } from "../../support/signed-run.ts";
 import { crashRun, down, NOT_SAMPLED, SENTINEL_OK } from "../../support/synthetic-run.ts";
 
-const samples = fileURLToPath(new URL("../../fixtures/runs/", import.meta.url));
 const HAN = /[\u4e00-\u9fff]/;
 
 /** Fragments of our English messages, two words or longer, as they appear in a page. */
@@ -57,7 +58,7 @@ function tags(html: string): readonly string[] {
 }
 
 test.each(sampleRuns)("%s in Chinese", (run) => {
-  const dir = join(samples, run);
+  const dir = join(SAMPLES, run);
   const recorded = readFileSync(join(dir, "events.jsonl"), "utf8");
   const [english, chinese] = [renderRun(dir, "html", ENGLISH), renderRun(dir, "html", CHINESE)];
   expect(findUntranslated(english, "").length).toBeGreaterThan(60);
@@ -70,7 +71,7 @@ test.each(sampleRuns)("%s in Chinese", (run) => {
 });
 
 test("formats that machines read do not change with the language", () => {
-  const dir = join(samples, sampleRuns[0] ?? "");
+  const dir = join(SAMPLES, sampleRuns[0] ?? "");
   for (const format of ["json", "junit", "ctrf", "oscal"])
     expect(renderRun(dir, format, CHINESE)).toBe(renderRun(dir, format, ENGLISH));
 });
@@ -141,7 +142,7 @@ test.each([
 });
 
 test("progress in Chinese", () => {
-  const dir = join(samples, sampleRuns[0] ?? "");
+  const dir = join(SAMPLES, sampleRuns[0] ?? "");
   let output = "";
   const progress = plainProgress(
     { write: (text) => void (output += text) },
@@ -188,8 +189,8 @@ async function runCommand(
 test.each([true, false])(
   "a finished command prints Chinese for people and English with --json (%s)",
   async (json) => {
-    const dir = join(samples, sampleRuns[0] ?? "");
-    const [record, shown] = [foldRunFolder(dir), foldRunFolder(dir, CHINESE)];
+    const dir = join(SAMPLES, sampleRuns[0] ?? "");
+    const [record, shown] = [readRunRecord(dir), readRunRecord(dir, CHINESE)];
     const playbook = { name: "x", title: "x", file: "x" } as unknown as RunDone["playbook"];
     const done = {
       playbook,
@@ -204,7 +205,7 @@ test.each([true, false])(
     };
     let out = "";
     await printRuns(
-      makeIo((text) => void (out += text), samples, {}),
+      makeIo((text) => void (out += text), SAMPLES, {}),
       [done, done],
       { json, repeat: 1, language: CHINESE },
     );
@@ -224,8 +225,8 @@ test.each([
 ] as const)("the language comes from %s", async (_, args, env, isChinese) => {
   const shown = await runCommand(
     render,
-    [...args, "--format", "md", join(samples, sampleRuns[0] ?? "")],
-    samples,
+    [...args, "--format", "md", join(SAMPLES, sampleRuns[0] ?? "")],
+    SAMPLES,
     env,
   );
   expect(HAN.test(shown)).toBe(isChinese);
@@ -237,8 +238,8 @@ test("recover prints Chinese too", async () => {
 });
 
 test("a language without a dictionary is a usage error", async () => {
-  const args = ["--lang", "xx", "--format", "md", join(samples, sampleRuns[0] ?? "")];
-  await expect(runCommand(render, args, samples, {})).rejects.toMatchObject({
+  const args = ["--lang", "xx", "--format", "md", join(SAMPLES, sampleRuns[0] ?? "")];
+  await expect(runCommand(render, args, SAMPLES, {})).rejects.toMatchObject({
     code: "USAGE",
     message: 'there is no language "xx": use en or zh-CN',
   });
@@ -258,13 +259,13 @@ test("a Chinese page is written beside the signed English one, which stays uncha
     keys: [],
     ledger: null,
     rebuild: derivedFiles,
-    version: foldRunFolder(run.dir).run.tool.version,
+    version: readRunRecord(run.dir).run.tool.version,
   };
   expect(messageText(verifyRun(run.dir, sameVersion).firstProblem ?? "")).toContain(
     "report.zh-CN.md",
   );
   // Another version cannot distinguish an edit from its own wording, and reports that.
-  expect(run.verify()).toMatchObject({
+  expect(inEnglish(verifyRun(run.dir, { ...sameVersion, version: "9.9.9" }))).toMatchObject({
     ok: false,
     unconfirmed: true,
     firstProblem: expect.stringContaining("wrote report.zh-CN.md, and no checked signature"),
@@ -273,7 +274,7 @@ test("a Chinese page is written beside the signed English one, which stays uncha
   expect(run.verify()).toMatchObject({ ok: true });
   expect(run.read("report.zh-CN.md").toString()).toMatch(HAN);
   expect(run.read("report.zh-CN.html").toString()).toBe(renderRun(run.dir, "html", CHINESE));
-  expect(foldRunFolder(run.dir).verdict).not.toMatch(HAN);
+  expect(readRunRecord(run.dir).verdict).not.toMatch(HAN);
 });
 
 test("the Chinese index is written beside the English one", async () => {
@@ -286,7 +287,7 @@ test("the Chinese index is written beside the English one", async () => {
     "reports/index.zh-CN.html：1 次运行",
   );
   const chinese = readFileSync(join(dir, "index.zh-CN.html"), "utf8");
-  expect(chinese).toContain(bareVerdict(foldRunFolder(run.dir, CHINESE)));
+  expect(chinese).toContain(readRunRecord(run.dir, CHINESE).headline);
   expect(readFileSync(join(dir, "index.html"), "utf8")).toBe(english);
   expect(readFileSync(join(dir, "index.json"), "utf8")).not.toMatch(HAN);
   // Drill titles stay as playbooks know them, and "etcd leader" is the same in Chinese.

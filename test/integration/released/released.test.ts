@@ -17,9 +17,11 @@ import { globSync } from "tinyglobby";
 import { afterAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { readPlanFile, type SavedPlan } from "../../../src/app/plan/plan-file.ts";
 import { runCli } from "../../../src/cli/main.ts";
-import { foldRunFolder } from "../../../src/evidence/reports.ts";
+import type { RunRecord } from "../../../src/core/records/record.ts";
+import { readRunRecord } from "../../../src/evidence/read-run.ts";
 import { openBucket } from "../../../src/features/buckets/clients/bucket.ts";
 import { addAttempts, readAttempts } from "../../../src/features/offsite/records.ts";
+import { readJournal } from "../../../src/journal/journal.ts";
 import { planDigest } from "../../../src/runner/plan/digest.ts";
 import { listActive } from "../../../src/runner/state.ts";
 import { recoverRun } from "../../../src/runner/undo/recover.ts";
@@ -31,6 +33,8 @@ import { version } from "../../../src/util/version.ts";
 import { fakeBucket } from "../../support/fake-bucket.ts";
 import { findImpossible } from "../../support/impossible.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
+import { mentions } from "../../support/message-values.ts";
+import { printedRun } from "../../support/printed-run.ts";
 import { type CliResult, captureIo, invokeCli } from "../../support/run-cli.ts";
 import type { Verified } from "../../support/signed-run.ts";
 
@@ -118,6 +122,33 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect((await cli("report", "verify", signed)).code).toBe(code);
   });
 
+  test("every finished run keeps its stored result, also in a redacted pack", async () => {
+    await expectStoredResults(cwd);
+    for (const run of runs.filter((each) => each !== open))
+      expect((await cli("report", "diff", signed, run)).code, run).toBeLessThan(2);
+  });
+
+  test("a changed run.json is not shown, and the journal replaces it", async () => {
+    editAndSum(signed, "run.json", (text) =>
+      text.replace('"outcome": "passed"', '"outcome": "failed"'),
+    );
+    const { outcome, notShown } = readRunRecord(join(cwd, "reports", signed));
+    expect([outcome, notShown[0]]).toEqual(["passed", mentions(made, version())]);
+  });
+
+  test.runIf(existsSync(join(stored, "exercises"))).for([
+    ["outcome", "exercise.json", /(?<=^ "outcome": ")\w+/m, "inconclusive"],
+    ["figure", "exercise.json", /(?<=Ms": )\d/, "77"],
+    ["page", "report.html", /<\/body>/, "Passed</body>"],
+  ] as const)("an exercise with an edited %s never verifies", async ([, name, pattern, text]) => {
+    const [dir = ""] = globSync("exercises/*yearly*/exercise.json", { cwd }).map(dirname);
+    editAndSum(join("..", dir), name, (before) => before.replace(pattern, text));
+    expect((await cli("report", "verify", "--key", "test-run.pub", dir)).code).toBe(1);
+    for (const file of globSync(`${dir}/{SHA256SUMS.sig,*.att.*,review.json*}`, { cwd }))
+      rmSync(join(cwd, file));
+    expect((await cli("report", "verify", dir)).code).toBe(3);
+  });
+
   test("no signature covers a translated page", async () => {
     writeFileSync(join(cwd, "reports", signed, "report.zh-CN.html"), "Passed");
     await expectUnconfirmed("--key", "test-run.pub", signed);
@@ -150,9 +181,8 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     );
     expect(output).toMatch(/ok +signature/);
     expect(output).toMatch(/ok +review/);
-    // The pages of these versions were worded differently, which is reported but does not fail.
-    if (made < "0.4.0")
-      expect(output).toContain(`the run is from version ${made} and this is version ${version()}`);
+    expect(output).toContain(`the run is from version ${made} and this is version ${version()}`);
+    expect(output).toContain("CHANGELOG.md#old-passes");
     for (const run of [refused, recovered, signed]) await expectUnconfirmed(run);
     expect((await cli("report", "verify", open)).out).toContain("without its final seal entry");
     const journal = join(cwd, "reports", signed, "events.jsonl");
@@ -160,13 +190,15 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect((await cli("report", "verify", signed)).code).toBe(1);
   });
 
-  test("no report contains an impossible statement", () => {
-    for (const run of runs)
-      expect(findImpossible(foldRunFolder(join(stored, "reports", run))), run).toEqual([]);
+  test("no journal gives an impossible statement", () => {
+    for (const run of runs) {
+      const read = readJournal(join(stored, "reports", run, "events.jsonl"));
+      expect(findImpossible(printedRun(read.events, read)), run).toEqual([]);
+    }
   });
 
   test("a run that was left open reports the most severe fault first", () => {
-    const { verdict, reasons } = foldRunFolder(join(stored, "reports", open));
+    const { verdict, reasons } = readRunRecord(join(stored, "reports", open));
     expect(verdict).toMatch(
       /^Still broken: etcd members m\d and m\d were killed, and no undo was recorded\.$/,
     );
@@ -196,20 +228,17 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect(readFileSync(join(cwd, page)).equals(readFileSync(join(stored, page)))).toBe(true);
   });
 
-  test("every run is rendered in Chinese, with the sentences that it stored as messages", async () => {
+  test("every run is rendered in Chinese, with the sentences that we still have translated", async () => {
     for (const run of runs) {
       const page = await runOk("report", "render", "--lang", "zh-CN", "--format", "html", run);
       expect(page).toContain('<html lang="zh-CN">');
-      const { guards, assertions } = foldRunFolder(join(stored, "reports", run), CHINESE);
-      const sentences = [
-        ...guards.map(({ detail }) => detail),
-        ...assertions.map(({ observed }) => observed),
-      ];
-      // 0.1 stored only English text.
-      expect(new Set(sentences.map((each) => /\p{Script=Han}/u.test(each)))).toEqual(
-        new Set([made !== "0.1.0"]),
-      );
     }
+    const { verdict, objectives } = readRunRecord(join(stored, "reports", signed), CHINESE);
+    expect(objectives[0]?.measuredValue).toBe(
+      readStored(stored, signed).objectives[0]?.measuredValue,
+    );
+    if (made === "0.1.0") expect(verdict).toBe(readStored(stored, signed).verdict);
+    if (made === "0.7.0") expect(verdict).toMatch(/\p{Script=Han}/u);
   });
 
   test("the plan keeps its digest with today's wording", () => {
@@ -300,7 +329,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     const [active] = listActive(join(cwd, "home"));
     if (active === undefined) throw new Error("no run is open");
     const target = memoryTarget();
-    const killed = foldRunFolder(join(cwd, "reports", open)).steps.at(-1)?.victims ?? [];
+    const killed = readRunRecord(join(cwd, "reports", open)).steps.at(-1)?.victims ?? [];
     expect(killed).toHaveLength(2);
     for (const member of killed)
       await target.perform(
@@ -363,7 +392,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
       expect(await runOk("report", "verify", "--key", "test-run.pub", run)).toMatch(
         /ok +signature/,
       );
-      expect(foldRunFolder(join(cwd, "reports", run)).outcome).toBe("passed");
+      expect(readRunRecord(join(cwd, "reports", run)).outcome).toBe("passed");
       for (const format of FORMATS) await runOk("report", "render", "--format", format, run);
       expect(await runOk("report", "render", "--format", "md", run)).toContain(result);
     },
@@ -417,7 +446,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     const shown = await runOk("approve", "--show", "predicted-plan.json");
     expect(shown).toContain(digest);
     expect(shown).toMatch(/Step 1, predicted: /);
-    const { predictions } = foldRunFolder(join(cwd, "reports", runOf("node-drain")));
+    const { predictions } = readRunRecord(join(cwd, "reports", runOf("node-drain")));
     expect(predictions?.[0]?.workloads).toContainEqual(
       expect.objectContaining({ workload: "shop/deployment/web", mark: "confirmed" }),
     );
@@ -428,7 +457,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   test.each(["upgrade", "rollback"])("the %s verifies, and keeps its verdict", async (playbook) => {
     const run = runOf(playbook);
     expect(await runOk("report", "verify", "--key", "test-run.pub", run)).toMatch(/ok +signature/);
-    expect(foldRunFolder(join(cwd, "reports", run))).toMatchObject({
+    expect(readRunRecord(join(cwd, "reports", run))).toMatchObject({
       outcome: "passed",
       workloads: [{ name: "shop/web", verdict: "met" }],
       releaseChanges: expect.arrayContaining([{ to: "new", claims: [], secrets: [] }]),
@@ -456,7 +485,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     [runOf("upgrade", 1), brokenUpgrade],
   ])("%s verifies, and keeps its findings", async (run, findings) => {
     expect(await runOk("report", "verify", "--key", "test-run.pub", run)).toMatch(/ok +signature/);
-    expect(foldRunFolder(join(cwd, "reports", run))).toMatchObject(findings);
+    expect(readRunRecord(join(cwd, "reports", run))).toMatchObject(findings);
     for (const format of FORMATS) await runOk("report", "render", "--format", format, run);
   });
 
@@ -512,7 +541,7 @@ test.each(readdirSync(join(archives, "sites")))(
     unpack(join(archives, "sites", archive), cwd);
     const runs = readdirSync(join(cwd, "reports")).filter((name) => /^\d{8}T/.test(name));
     const [switchover = "", failover = "", open = ""] = runs.toSorted();
-    const fold = (run: string) => foldRunFolder(join(cwd, "reports", run));
+    const fold = (run: string) => readRunRecord(join(cwd, "reports", run));
 
     for (const run of runs) expect(findImpossible(fold(run)), run).toEqual([]);
     for (const run of [switchover, failover]) {
@@ -524,6 +553,7 @@ test.each(readdirSync(join(archives, "sites")))(
         });
     }
     expect(fold(failover).verdict).toContain('from "standby" to "primary" in 24.6 s');
+    await expectStoredResults(cwd);
     expect(await invokeCli(cwd, "ledger", "verify")).toMatchObject({ code: 0 });
     expect(await invokeCli(cwd, "validate", "playbooks")).toMatchObject({ code: 0 });
     expect(listActive(join(cwd, "home"))).toMatchObject([
@@ -531,6 +561,33 @@ test.each(readdirSync(join(archives, "sites")))(
     ]);
   },
 );
+
+function readStored(cwd: string, run: string): RunRecord {
+  return JSON.parse(readFileSync(join(cwd, "reports", run, "run.json"), "utf8")) as RunRecord;
+}
+
+async function expectStoredResults(cwd: string): Promise<void> {
+  const listResult = ({ outcome, exitCode, objectives, steps }: RunRecord) => [
+    outcome,
+    exitCode,
+    objectives.map(({ verdict, measuredValue }) => [verdict, measuredValue]),
+    steps.flatMap(({ recoveries }) => recoveries.map(({ measured }) => measured?.valueMs)),
+  ];
+  const finished = globSync("*/run.json", { cwd: join(cwd, "reports") }).map(dirname);
+  const args = ["--from", "2026-01-01", "--to", "2027-12-31", "--redact", "-o", "again.tar.gz"];
+  await invokeCli(cwd, "report", "pack", ...args);
+  unpack(join(cwd, "again.tar.gz"), cwd);
+  for (const run of finished) {
+    const before = readStored(cwd, run);
+    const { out } = await invokeCli(cwd, "report", "render", "--format", "json", run);
+    expect(JSON.parse(out), run).toMatchObject({ ...before, assertions: expect.any(Array) });
+    const copy = join(cwd, "again", run);
+    expect(listResult(readRunRecord(copy)), run).toEqual(listResult(before));
+    for (const name of ["run.json", "report.html"])
+      expect(readFileSync(join(copy, name), "utf8"), run).not.toContain(before.run.host.bootId);
+    expect((await invokeCli(cwd, "report", "verify", copy)).code, run).toBe(3);
+  }
+}
 
 function unpack(archive: string, into: string): void {
   const { status, stderr } = spawnSync(

@@ -28,7 +28,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
     node: false,
   },
   runbooks: { folders: [...BASE, "system"], packages: ["markdown-it", "unbash"], node: true },
-  journal: { folders: [...BASE], packages: ["zod"], node: true },
+  journal: { folders: [...BASE, "stored"], packages: ["zod"], node: true },
   system: {
     folders: [...BASE],
     packages: ["execa", "tar", "hpagent", "socks-proxy-agent", "zod"],
@@ -185,7 +185,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
     packages: [],
     node: true,
   },
-  report: { folders: [...BASE, "measure"], packages: ["listr2"], node: true },
+  report: { folders: [...BASE, "measure", "stored"], packages: ["listr2"], node: true },
   predictions: {
     folders: [...BASE, "system", "clients/kube", "report", "targets/local"],
     packages: ["tinyglobby", "yaml"],
@@ -207,7 +207,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
     node: true,
   },
   evidence: {
-    folders: [...BASE, "system", "journal", "measure", "report", "runner"],
+    folders: [...BASE, "system", "journal", "measure", "report", "runner", "stored"],
     packages: ["zod"],
     node: true,
   },

@@ -30,6 +30,7 @@ import { type Fleet, resolveSettings } from "../../../src/features/fleet/setting
 import { readShipped, SUPERSEDED } from "../../../src/playbook/shipped.ts";
 import { VARIANTS } from "../../../src/playbook/variants.ts";
 import { captureIo, invokeCli } from "../../support/run-cli.ts";
+import { SAMPLES } from "../../support/sample-runs.ts";
 
 interface Released {
   readonly shipped: string;
@@ -144,7 +145,7 @@ test.each([
 });
 
 test("report trend takes AREA/NAME for the stored name", async () => {
-  cpSync(new URL("../../fixtures/runs", import.meta.url), join(cwd, "reports"), {
+  cpSync(SAMPLES, join(cwd, "reports"), {
     recursive: true,
   });
   const { out, err } = await invokeCli(cwd, "report", "trend", "--json", "etcd/total-loss");

@@ -38,7 +38,7 @@ export interface WorkloadPods {
 
 declare module "../../../core/records/record.ts" {
   interface RunRecord<Words> {
-    /** Absent unless the run followed an application's pods, and up to 0.6. */
+    /** Absent unless the run followed an application's pods. */
     readonly podLives?: readonly WorkloadPods[];
   }
 }

@@ -176,7 +176,7 @@ export interface LikelyCause<Words = string> {
   readonly id: CauseId;
   /** The cause, followed by what to do. */
   readonly text: Words;
-  /** The cause alone. From 0.7 on. */
+  /** The cause alone. */
   readonly what?: Words;
   /** The other workloads whose failure led to this one. */
   readonly blames?: readonly string[];
@@ -222,11 +222,11 @@ export interface WorkloadResult<Words = string> {
   readonly untested?: readonly Words[];
   /** For a table: "0 requests", "3.1 s". */
   readonly measured: Words;
-  /** Absent if no limit applied to it, and up to 0.5. */
+  /** Absent if no limit applied to it. */
   readonly limit?: string;
   /** From 0 to 1, and 0.5 at the limit. It only orders workloads. Set if an objective judged it. */
   readonly strain?: number;
-  /** How long its requests failed, in all. Only if the verdict is "missed", and from 0.7 on. */
+  /** How long its requests failed, in all. Only if the verdict is "missed". */
   readonly failedForMs?: number;
   readonly because: Words;
   /** Such as "GET http://web.shop.svc:80/". */

@@ -84,13 +84,9 @@ export interface ReleaseCompared {
   readonly switched?: readonly { readonly service: string; readonly atMs: number }[];
   /** Ports that a Service no longer has, also because it is gone. */
   readonly closed?: readonly ClosedPort[];
-  /** Absent up to 0.6. */
   readonly routes?: readonly RouteChange[];
-  /** Absent up to 0.6. */
   readonly policies?: readonly PolicyChange[];
-  /** Absent up to 0.6. */
   readonly restarted?: readonly RestartedData[];
-  /** Absent up to 0.6. */
   readonly edited?: readonly WorkloadEdit[];
   /** The cluster could not be read, so the empty lists show nothing. */
   readonly isUnread?: true;

@@ -64,7 +64,7 @@ export interface TablesCompared extends TablesComparison {
 
 declare module "../../../core/records/record.ts" {
   interface RunRecord<Words> {
-    /** One for each SQL store and change of release. From 0.7 on. */
+    /** One for each SQL store and change of release. */
     readonly tables?: readonly TablesCompared[];
   }
 }

@@ -11,13 +11,12 @@ import type { Collected } from "../../../measure/fold/collect.ts";
 import { explainDoubt } from "../../../measure/judged.ts";
 import { judgeObjective } from "../../../measure/objectives.ts";
 import { type Evidence, pickTimelines } from "../../../measure/recovery.ts";
+import { NO_SENTINEL } from "../../../measure/rpo.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { LAG_MS, listTerminations } from "./causes/pod-events.ts";
 import { listSpansWithoutReadyPod, readPodHistory } from "./pod-history.ts";
 import { listWorkloadFacts, type WorkloadFacts } from "./workload-facts.ts";
-
-const NO_SENTINEL = { check: null, everyMs: null, proofs: [] };
 
 /** Makes a missed objective inconclusive if a spared workload's outage may explain the miss. */
 export function voidIfSparedWasLost(

@@ -43,7 +43,7 @@ export function summarizeWorkloads(records: readonly RunRecord[]): SuiteSummary 
 }
 
 function findMiss({ name, record }: Cell): Finding | undefined {
-  return record.findings?.find(({ subject, verdict }) => subject === name && verdict === "missed");
+  return record.findings.find(({ subject, verdict }) => subject === name && verdict === "missed");
 }
 
 function nameDrill({ record }: Cell): string {

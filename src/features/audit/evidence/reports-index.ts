@@ -11,8 +11,7 @@ import {
 } from "../../../evidence/aliases.ts";
 import { type Anchors, checkAgainstRuns } from "../../../evidence/ledger/anchors.ts";
 import { isRedactedLedger, ledgerToRead, readLedgerFile } from "../../../evidence/ledger/read.ts";
-import { foldRunFolder } from "../../../evidence/reports.ts";
-import { bareVerdict } from "../../../report/format.ts";
+import { readRunRecord } from "../../../evidence/read-run.ts";
 import { ENGLISH, type Language, type Message, say } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { isFolder } from "../../../util/files/is-folder.ts";
@@ -183,7 +182,7 @@ function translatedHeadline(
   language: Language,
 ): string {
   try {
-    return bareVerdict(foldRunFolder(join(reportsDir, dir), language));
+    return readRunRecord(join(reportsDir, dir), language).headline;
   } catch {
     // `report verify` reports a damaged journal.
     return record.text;

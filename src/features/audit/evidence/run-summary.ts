@@ -1,10 +1,12 @@
 // Reads a run's record from its folder, or only the parts that history needs.
+
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf } from "../../../core/line-ends.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
-import { foldRunFolder } from "../../../evidence/reports.ts";
+import { readRunRecord } from "../../../evidence/read-run.ts";
 import { SUMS_FILE } from "../../../evidence/sums.ts";
+import { type StoredRecord, upgradeRecord } from "../../../stored/record.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
@@ -35,7 +37,7 @@ type ReadSummary =
 export function readRecord(dir: string): ReadRecord {
   const text = readRecordFile(dir);
   const problem = text === null ? null : checksumProblem(dir, text);
-  return { record: (problem === null ? parseRecord(text) : null) ?? foldRunFolder(dir), problem };
+  return { record: (problem === null ? parseRecord(text) : null) ?? readRunRecord(dir), problem };
 }
 
 /**
@@ -48,7 +50,7 @@ export function readSummary(dir: string): ReadSummary {
   if (problem !== null) return { summary: null, problem };
   return {
     summary: summarizeRecord(
-      (text === null ? undefined : extractSummary(text)) ?? parseRecord(text) ?? foldRunFolder(dir),
+      (text === null ? undefined : extractSummary(text)) ?? parseRecord(text) ?? readRunRecord(dir),
     ),
     problem: null,
   };
@@ -56,7 +58,9 @@ export function readSummary(dir: string): ReadSummary {
 
 function parseRecord(text: Buffer | null): RunRecord | null {
   const value = text === null ? undefined : parseJson(text.toString("utf8"));
-  return isObject(value) && value["schema"] === SCHEMA ? (value as unknown as RunRecord) : null;
+  return isObject(value) && value["schema"] === SCHEMA
+    ? upgradeRecord(value as unknown as StoredRecord)
+    : null;
 }
 
 /**

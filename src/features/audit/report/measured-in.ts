@@ -3,8 +3,8 @@
 import { RECOVERY_KINDS } from "../../../core/fields.ts";
 import { ALARM_STAGES } from "../../../core/records/alarm.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
-import { parseMeasured } from "../../../measure/fold/old/measured-words.ts";
 import { thresholdText } from "../../../measure/fold/words.ts";
+import { parseMeasured } from "../../../stored/measured-words.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import type { ObjectiveSummary } from "./history/summary.ts";
 

@@ -13,7 +13,7 @@ type Source = Pick<RunRecord, "steps"> & Partial<Pick<RunRecord, "probes">>;
 /**
  * Bounds in the unit of `measuredValue` (ms, writes or a share); null without a value or a recorded
  * resolution. Recovery times take theirs from their step. Write counts are exact. A span of lost
- * writes is accurate to one writer interval at each end; for older records the interval is
+ * writes is accurate to one writer interval at each end; without a resolution, it is
  * estimated as lost time over lost writes. A share is accurate to the unsampled part plus one
  * sample.
  */

@@ -7,7 +7,7 @@ import { afterAll, expect, test } from "vitest";
 import { addAttempt, ENDINGS, REHEARSALS } from "../../../../test/simulator/attempts.ts";
 import { registry } from "../../../../test/simulator/playbooks.ts";
 import { readLedger } from "../../../evidence/ledger/read.ts";
-import { foldRunFolder } from "../../../evidence/reports.ts";
+import { readRunRecord } from "../../../evidence/read-run.ts";
 import type { Period } from "../../../util/period.ts";
 import { parseDays } from "../../../util/period.ts";
 import { writePack } from "../evidence/pack/write.ts";
@@ -96,7 +96,7 @@ test("index, controls, clauses, pack and metrics agree with the ledger", {
         const isGone = isDeleted && made.length > 0;
         if (isGone) rmSync(folder, { recursive: true });
         const closed = readLedger(dir).entries.findLast((line) => line.run === run)?.outcome;
-        const outcome = closed ?? (isGone ? null : foldRunFolder(folder).outcome);
+        const outcome = closed ?? (isGone ? null : readRunRecord(folder).outcome);
         made.push({ name, run, outcome, isGone });
       }
       const { read, clauses, places } = pack(dir);

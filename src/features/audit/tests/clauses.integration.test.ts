@@ -1,13 +1,11 @@
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { type CliResult, invokeCli } from "../../../../test/support/run-cli.ts";
+import { SAMPLES } from "../../../../test/support/sample-runs.ts";
 import { drills } from "../../../drills/index.ts";
-
-const runs = fileURLToPath(new URL("../../../../test/fixtures/runs/", import.meta.url));
 
 function clauses(...args: readonly string[]): Promise<CliResult> {
   return invokeCli(
-    runs,
+    SAMPLES,
     "report",
     "clauses",
     "--reports",

@@ -6,7 +6,8 @@ import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { invokeCli } from "../../../../test/support/run-cli.ts";
 import { mergeLedgers } from "../../../evidence/ledger/merge.ts";
-import { derivedFiles, foldRunFolder } from "../../../evidence/reports.ts";
+import { readRunRecord } from "../../../evidence/read-run.ts";
+import { derivedFiles } from "../../../evidence/reports.ts";
 import { appendLedger, ledgerFile } from "../../../journal/ledger.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { ledgerDigests, redactLedgerLine } from "../evidence/redact/lines.ts";
@@ -41,7 +42,7 @@ describe.each(["0.2.0", "0.7.0"])("a redacted pack of the runs of %s", (release)
       globSync(join(cwd, folder, "*/events.jsonl"))
         .toSorted()
         .map((file) => {
-          const { outcome, objectives } = foldRunFolder(dirname(file));
+          const { outcome, objectives } = readRunRecord(dirname(file));
           return [outcome, objectives.map((each) => [each.verdict, each.measuredValue])];
         });
     expect(measure("copy")).toEqual(measure("reports"));
@@ -51,7 +52,7 @@ describe.each(["0.2.0", "0.7.0"])("a redacted pack of the runs of %s", (release)
     const digests = [
       ...readLines(ledgerFile(join(cwd, "reports"))).map((line) => sha256(line)),
       ...listCopies().flatMap((run) => {
-        const { playbook, target } = foldRunFolder(join(cwd, "reports", run)).run;
+        const { playbook, target } = readRunRecord(join(cwd, "reports", run)).run;
         return [playbook.sha256, target.fingerprint];
       }),
     ];
@@ -66,7 +67,7 @@ describe.each(["0.2.0", "0.7.0"])("a redacted pack of the runs of %s", (release)
 
   test("lacks the salt that each report of the original now shows", () => {
     const [run = ""] = listCopies();
-    const { salt = "none" } = foldRunFolder(join(cwd, "reports", run)).journal;
+    const { salt = "none" } = readRunRecord(join(cwd, "reports", run)).journal;
     for (const [name, text] of derivedFiles(join(cwd, "reports", run))) {
       expect(text.includes(salt), name).toBe(name !== "events.digests");
       expect(readFileSync(join(cwd, "copy", run, name), "utf8"), name).not.toContain(salt);

@@ -1,5 +1,6 @@
 // End-to-end tests of `firedrill report pack` on signed samples: packing, redaction, verification
 // and failures.
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import {
@@ -18,12 +19,13 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { type CliResult, invokeCli } from "../../../../test/support/run-cli.ts";
+import { SAMPLES } from "../../../../test/support/sample-runs.ts";
 import { generateKey, parseSigner } from "../../../evidence/keys.ts";
 import { writeReports } from "../../../evidence/reports.ts";
 import { sealRun } from "../../../evidence/seal.ts";
+import { sha256Sums } from "../../../evidence/sums.ts";
 import { sha256 } from "../../../util/digest.ts";
 
-const samples = fileURLToPath(new URL("../../../../test/fixtures/runs/", import.meta.url));
 const key = generateKey(undefined);
 let root = "";
 let cwd = "";
@@ -31,9 +33,9 @@ let cwd = "";
 beforeAll(() => {
   root = mkdtempSync(join(tmpdir(), "fd-pack-"));
   // Two runs that passed, and the ledger of all of them.
-  for (const name of readdirSync(samples)) {
+  for (const name of readdirSync(SAMPLES)) {
     if (name === "ledger.jsonl" || /-(leader-crash|total-loss-restore)-/.test(name))
-      cpSync(join(samples, name), join(root, "reports", name), { recursive: true });
+      cpSync(join(SAMPLES, name), join(root, "reports", name), { recursive: true });
   }
   for (const folder of listRuns(join(root, "reports"))) {
     const dir = join(root, "reports", folder);
@@ -319,14 +321,17 @@ describe("redacted", () => {
       "exercise/20261225T084717Z-etcd-leader-crashed-8eaa12",
     ];
     for (const run of runs)
-      cpSync(join(samples, "../recorded", run), join(reports, basename(run)), { recursive: true });
+      cpSync(
+        new URL(`../../../../test/fixtures/recorded/${run}`, import.meta.url),
+        join(reports, basename(run)),
+        { recursive: true },
+      );
     const quarter = ["--quarter", "2026Q4"];
     await cli("report", "pack", "--reports", reports, ...quarter, "--redact", "--out", dir);
     const folders = listRuns(dir).map((folder) => join(dir, folder));
     const chinese = ["--reports", dir, "--lang", "zh-CN"];
     await cli("report", "index", ...chinese);
     await cli("report", "clauses", ...quarter, ...chinese);
-    await cli("report", "render", ...folders, ...chinese);
 
     const read = (page: string): string => readFileSync(join(dir, page), "utf8");
     for (const page of [...contents(dir).keys()].filter((name) => /\.(html|md|txt)$/.test(name)))
@@ -339,11 +344,13 @@ describe("redacted", () => {
       "Cluster A,Cluster B",
       "Cluster B",
     ]);
-    expect(
-      ["index.zh-CN.html", "clauses.zh-CN.html", `${second}/report.zh-CN.html`].map(listNames),
-    ).toEqual(["集群 A,集群 B", "集群 A,集群 B", "集群 B"]);
+    for (const page of ["index.zh-CN.html", "clauses.zh-CN.html"])
+      expect(listNames(page)).toBe("集群 A,集群 B");
+    const { out } = await cli("report", "render", "--format", "html", ...chinese, second ?? "");
+    expect([out.includes("集群 B"), /redacted(:|&#58;)sha/.test(out)]).toEqual([true, false]);
     expect(read("clauses.json")).toContain("cluster:redacted:sha256:");
-    expect((await cli("report", "verify", ...folders)).code).toBe(0);
+    // Another version judged these runs, and no signature covers a copy's figures.
+    expect((await cli("report", "verify", ...folders)).code).toBe(3);
   });
 
   test("a value can be disclosed and checked, the salts are private, and the same salts give the same pack", async () => {
@@ -442,6 +449,31 @@ describe("redacted", () => {
       "original.SHA256SUMS.sig",
     ],
   ];
+  test.each([
+    [
+      "figure",
+      /"faultAtMs":(\d+)/,
+      (_all: string, ms: string) => `"faultAtMs":${Number(ms) + 500}`,
+    ],
+    ["seal", /"resultDigest":"\w/, () => '"resultDigest":"x'],
+  ])(
+    "a %s that is edited as if by redaction is detected, even with new reports",
+    async (_name, pattern, change) => {
+      const pack = await redactedCopy();
+      const dir = join(pack, listRuns(pack)[0] ?? "");
+      const file = join(dir, "events.jsonl");
+      const lines = readFileSync(file, "utf8").split("\n");
+      const at = lines.findIndex((line) => pattern.test(line));
+      const redacted = { line: sha256(lines[at] ?? ""), values: 1 };
+      const edited = JSON.parse((lines[at] ?? "").replace(pattern, change)) as object;
+      writeFileSync(file, lines.with(at, JSON.stringify({ ...edited, redacted })).join("\n"));
+      writeReports(dir);
+      writeFileSync(join(dir, "SHA256SUMS"), sha256Sums(dir));
+      const { code, out } = await cli("report", "verify", "--key", join(root, "run.pub"), dir);
+      expect([code, out]).toEqual([1, expect.stringContaining("a redacted line was edited")]);
+    },
+  );
+
   test.each(edits)("an edit of %s is detected", async (_name, change, named) => {
     const dir = await redactedCopy();
     const [folder = ""] = listRuns(dir);

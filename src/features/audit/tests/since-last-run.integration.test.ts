@@ -4,14 +4,14 @@ import { expect, test } from "vitest";
 import { restoredAfter } from "../../../../test/support/index-entries.ts";
 import { signedRun } from "../../../../test/support/signed-run.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
-import { foldRunFolder } from "../../../evidence/reports.ts";
+import { readRunRecord } from "../../../evidence/read-run.ts";
 import { ENGLISH } from "../../../text/say.ts";
 import { withPreviousRun } from "../evidence/previous-run.ts";
 import { renderSinceLastRun } from "../report/history/since-last-run.ts";
 
 test("a run is compared with the last one that was judged on the same cluster", () => {
   using sample = signedRun();
-  const record = foldRunFolder(sample.dir);
+  const record = readRunRecord(sample.dir);
   const store = (day: number, from: RunRecord): string => {
     const run = `2020010${day}T000000Z-leader-crash-aaaaa${day}`;
     const dir = join(sample.root, "reports", run);

@@ -31,7 +31,7 @@ const contents = z.object({
   /** The reason that no API server could serve it; null if one did. */
   notServed: z.string().nullable(),
   notServedMessage: messageShape,
-  /** The last error in the log of an API server that did not start. Absent up to 0.6. */
+  /** The last error in the log of an API server that did not start. */
   logEnd: z.string().exactOptional(),
   /** The API server was still starting at the deadline, which says nothing about the backup. */
   startTimedOut: z.boolean().exactOptional(),

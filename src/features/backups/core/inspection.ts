@@ -78,7 +78,7 @@ export const inspectionShape = z.object({
   /** Null when no program read the backup. */
   isolation: isolationShape.nullable(),
   findings: z.array(findingShape),
-  /** The backup's files and keys that nothing read. Absent if there are none, and up to 0.6. */
+  /** The backup's files and keys that nothing read. Absent if there are none. */
   notChecked: z
     .array(z.object({ kind: z.enum(NOT_CHECKED_KINDS), names: z.array(z.string()) }))
     .exactOptional(),
@@ -119,8 +119,7 @@ function toMessage(text: Text | null): Message | null {
 }
 
 /**
- * The field `inspection` of an operation's evidence. Null for other operations, and in journals up
- * to 0.3.0.
+ * The field `inspection` of an operation's evidence. Null for other operations.
  */
 export function readInspection(evidence: Json | undefined): BackupInspection | null {
   return isObject(evidence)

@@ -2,7 +2,6 @@
 import { z } from "zod";
 import { recordField } from "../../../core/records/recorded.ts";
 import { counted, isMessage, type Message, say, type Text } from "../../../text/say.ts";
-import { storedMessage } from "../../../text/stored.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { isObject, type Json } from "../../../util/json.ts";
 
@@ -14,7 +13,7 @@ const itemShape = z.object({
   what: z.string(),
   state: z.enum(["missing", "leftOut", "back"]),
   note: z.string(),
-  message: z.preprocess(storedMessage, z.custom<Message>(isMessage)).nullable().catch(null),
+  message: z.custom<Message>(isMessage).nullable().catch(null),
 });
 export type RestoredItem = z.output<typeof itemShape>;
 

@@ -130,7 +130,7 @@ export function readVerdict(value: unknown): BackupVerdict | null {
 
 declare module "../../../core/records/event.ts" {
   interface CheckedEffect {
-    /** Rehearsals only; absent up to 0.3.0. */
+    /** Rehearsals only. */
     readonly backup?: BackupVerdict;
   }
 }

@@ -5,19 +5,14 @@ import { basename, dirname, join } from "node:path";
 import { createError } from "../../../core/errors.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import type { Signer } from "../../../evidence/keys.ts";
-import {
-  changesSealedFile,
-  type Rerendered,
-  readSealedDigests,
-} from "../../../evidence/other-version.ts";
+import { type Rerendered, readSealedDigests } from "../../../evidence/other-version.ts";
+import { createPrinter } from "../../../evidence/read-run.ts";
 import { reportPage, writeTranslated } from "../../../evidence/reports.ts";
 import { sealFiles } from "../../../evidence/seal.ts";
 import { BUNDLE_FILE, digestFile, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../../../evidence/sums.ts";
 import { readJournal } from "../../../journal/journal.ts";
-import { foldRun } from "../../../measure/fold/fold.ts";
-import { printRecord } from "../../../measure/fold/print-record.ts";
 import { LANGUAGES } from "../../../text/languages.ts";
-import { ENGLISH, type Language, messageJson, say, type Text } from "../../../text/say.ts";
+import { ENGLISH, type Language, messageJson, say } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import { version } from "../../../util/version.ts";
@@ -46,7 +41,7 @@ const FORMATS: readonly {
   { format: "json", file: EXERCISE_RECORD, render: ({ record }) => `${messageJson(record, 1)}\n` },
 ];
 
-type FoldedRuns = Map<string, RunRecord<Text>>;
+type FoldedRuns = Map<string, (language: Language) => RunRecord>;
 
 /**
  * Path of one of the exercise's runs. The name comes from a file, so it must not escape the reports
@@ -57,7 +52,7 @@ export function siblingRunDir(dir: string, run: string): string {
 }
 
 /**
- * Folds each run up to the end of its drill, so lines from a later `recover` don't change the
+ * Reads each run up to the end of its drill, so lines from a later `recover` don't change the
  * exercise. Skips a run whose digest doesn't match.
  */
 function foldRuns(
@@ -68,11 +63,12 @@ function foldRuns(
 ): void {
   for (const { type, data } of events) {
     if (type !== "drill.ended" || folded.has(data.run)) continue;
-    const file = join(siblingRunDir(dir, data.run), "events.jsonl");
+    const runDir = siblingRunDir(dir, data.run);
+    const file = join(runDir, "events.jsonl");
     const read = existsSync(file) ? readJournal(file) : null;
     if (read === null || (read.events[data.events]?.prev ?? read.head) !== data.head) continue;
     const pinned = read.events.slice(0, data.events);
-    folded.set(data.run, foldRun(pinned, { head: data.head, problem: null }));
+    folded.set(data.run, createPrinter(runDir, { events: pinned, head: data.head, problem: null }));
     const death = findDeath(pinned);
     if (death !== null) deaths.set(data.run, death);
   }
@@ -85,7 +81,7 @@ export function exerciseReader(dir: string): (language: Language) => ShownExerci
   return (language) => {
     const { events, head } = readExercise(dir);
     foldRuns(dir, events, folded, deaths);
-    const runs = new Map([...folded].map(([run, record]) => [run, printRecord(record, language)]));
+    const runs = new Map([...folded].map(([run, print]) => [run, print(language)]));
     return {
       record: foldExercise(events, head, runs, deaths),
       playbookFiles: events[0].data.plan.drills.map(({ file }) => file),
@@ -167,15 +163,13 @@ export function findVersion(events: ExerciseEvents): string | null {
 
 /** Today's reports of an exercise whose folder another version sealed. Null for any other. */
 export function rerenderStoredExercise(dir: string, language: Language): Rerendered | null {
-  if (findVersion(readExercise(dir).events) === version()) return null;
+  const isSealed = existsSync(join(dir, SUMS_FILE));
+  if (!isSealed || findVersion(readExercise(dir).events) === version()) return null;
   requireUnedited(dir);
   const read = exerciseReader(dir);
   const shown = read(language);
   requireRuns(dir, shown);
-  const files = exerciseFiles(dir, language, read);
-  return changesSealedFile(readSealedDigests(dir), files)
-    ? { files, verdict: shown.record.verdict }
-    : null;
+  return { files: exerciseFiles(dir, language, read), verdict: shown.record.verdict };
 }
 
 /** Sealed reports must not give way to incomplete ones. */

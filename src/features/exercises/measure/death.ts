@@ -2,9 +2,8 @@
 // stayed in place.
 
 import type { RunEvent } from "../../../core/records/event.ts";
+import { undoneByTimerAt } from "../../../core/records/fired-timer.ts";
 import { openIntents } from "../../../core/records/open-intents.ts";
-import { undoneByTimerAt } from "../../../measure/fold/fired-timer.ts";
-import { addNoteFields } from "../../../measure/fold/old/timer-note.ts";
 import { changesCluster } from "../../../measure/fold/steps.ts";
 import { storedEnglish } from "../../../text/layout.ts";
 import { joinNames } from "../../../text/lists.ts";
@@ -45,7 +44,7 @@ export function findDeath(events: readonly RunEvent[]): Death | null {
   const planned = before.flatMap(({ type, data }) =>
     type === "plan.resolved" ? data.plan.steps : [],
   );
-  const notes = after.flatMap(({ type, data }) => (type === "note" ? [addNoteFields(data)] : []));
+  const notes = after.flatMap(({ type, data }) => (type === "note" ? [data] : []));
   const faults = openIntents(before)
     .filter(({ breaks, recovers, victims }) => changesCluster([...breaks, ...recovers], victims))
     .map(({ step, name, victims }): OrphanedFault => {

@@ -101,7 +101,7 @@ export function foldExercise(
   };
 }
 
-/** Empty if it is unknown whether all of it was signed: sessions up to 0.5.0 don't say. */
+/** Empty if it is unknown whether all of it was signed. */
 function listKeys(keys: readonly (string | null | undefined)[]): readonly (string | null)[] {
   if (keys.includes(undefined) && !keys.includes(null)) return [];
   return [...new Set(keys)].filter((key) => key !== undefined);

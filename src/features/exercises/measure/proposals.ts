@@ -110,7 +110,7 @@ export function proposeFindings(
     ...(action !== undefined && { action }),
     owner: brief?.owner ?? null,
   });
-  // Deaths are numbered last, so that the ids in reviews of 0.3.0 still mean the same proposals.
+  // Deaths are numbered last, so that the ids in stored reviews still mean the same proposals.
   return [
     ...[...ofDrills, ...general.map(assignOwner)].toSorted(compareSeverity),
     ...orphaned.map(assignOwner),
@@ -124,7 +124,7 @@ function compareSeverity(a: Pick<Proposal, "severity">, b: Pick<Proposal, "sever
 }
 
 function findProblems(run: RunRecord): readonly DraftProposal[] {
-  const { outcome, objectives, assertions, reasons, verdict, runbooks = [], findings = [] } = run;
+  const { outcome, objectives, assertions, reasons, verdict, runbooks = [], findings } = run;
   const reason = reasons[0] ?? verdict;
   const advice = adviseOn(findings.find(({ next }) => next !== null));
   if (outcome === "refused") return [["medium", reason, advice]];

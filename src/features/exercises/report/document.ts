@@ -27,7 +27,7 @@ import {
   wideFacts,
   withNote,
 } from "../../../report/document/model.ts";
-import { bareVerdict, formatInstant, NO_VALUE } from "../../../report/format.ts";
+import { formatInstant, NO_VALUE } from "../../../report/format.ts";
 import { type Markup, markup } from "../../../report/html/markup.ts";
 import { statusBadge } from "../../../report/opening/many-runs.ts";
 import { openWithFindings } from "../../../report/opening/one-run.ts";
@@ -244,10 +244,10 @@ function drillBlocks(shown: ShownExercise): Blocks {
 
 /** A run's figures with their error bounds, and the caveats that its headline leaves out. */
 function findingBlocks(record: RunRecord): Blocks {
-  const { findings = [], notChecked = [] } = record;
+  const { findings, notChecked = [] } = record;
   const { columns, rows } = openWithFindings(record, findings, "");
   const caveats = findings.filter(
-    ({ kind, what }) => kind === "caveat" && !bareVerdict(record).includes(what),
+    ({ kind, what }) => kind === "caveat" && !record.headline.includes(what),
   );
   return [
     plainTable(say`Result`, columns, rows),

@@ -2,7 +2,6 @@
 
 import type { ExerciseBrief } from "../../../core/exercise-brief.ts";
 import { STATUS_TEXT } from "../../../core/records/drill-status.ts";
-import { bareVerdict } from "../../../report/format.ts";
 import { ENVIRONMENT_TEXT } from "../../../report/terms.ts";
 import { joinNames, joinTexts, listNames } from "../../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../../text/say.ts";
@@ -33,7 +32,7 @@ export function drillSentence({ run }: DrillRecord<Text>, { runs }: ShownExercis
   const record = runs.get(run);
   return record === undefined
     ? say`The journal of run ${run} is missing or was changed.`
-    : bareVerdict(record);
+    : record.headline;
 }
 
 /** The drill's victims, and its previous result. */

@@ -8,6 +8,7 @@ import type { RunEvent } from "../../../core/records/event.ts";
 import { openIntents } from "../../../core/records/open-intents.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { readJournal } from "../../../journal/journal.ts";
+import { upgradeEvent } from "../../../stored/events.ts";
 import { ENGLISH, messageJson, messageText } from "../../../text/say.ts";
 import { exerciseReader, siblingRunDir } from "../evidence/files.ts";
 import { listExercises, readExercise } from "../journal/exercise-journal.ts";
@@ -108,7 +109,7 @@ test.each([
     const cut = events.map((each) =>
       each.type === "drill.ended" ? { ...each, data: { ...each.data, interrupted: true } } : each,
     );
-    const death = findDeath([...before, ...after]) as Death;
+    const death = findDeath([...before, ...after.map(upgradeEvent)]) as Death;
     const { verdict, timeline, proposals } = foldExercise(
       cut as unknown as typeof events,
       head,

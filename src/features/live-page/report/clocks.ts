@@ -91,9 +91,7 @@ function labelProbes(run: LiveRun, label: Text, ids: readonly string[]): Text {
 function findTimedFault(run: LiveRun, { step }: ObjectiveSpec): Fault | undefined {
   const faults = allFaults(run);
   const current = [...activeFaults(run), ...faults.slice(-1)];
-  if (step === null && (run.started.apiVersion === "v2" || run.started.sites !== undefined))
-    return current[0];
-  return current.find(({ data }) => data.name === (step ?? faults[0]?.data.name));
+  return current.find(({ data }) => step === null || data.name === step);
 }
 
 function objectiveClocks(run: LiveRun, nowMs: number): readonly Markup[] {

@@ -20,7 +20,7 @@ interface TakenStep extends ShownStep, Pick<StageAnswer, "answer"> {
   readonly endedAtMs: number;
 }
 
-/** Empty for Firedrill's own steps and for older journals, which keep the runner's result. */
+/** Empty for Firedrill's own steps and without `wasHealthy`; both keep the runner's result. */
 function listTaken(facts: RunbookFacts): readonly TakenStep[] {
   const asked = facts.events.filter((event) => event.type === "runbook.asked");
   return facts.started.steps.flatMap((step) => {

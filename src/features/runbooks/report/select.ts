@@ -50,7 +50,7 @@ export function selectSetup({ variables = {} }: RunbookStarted): readonly ShownC
 
 export function selectStep({ content }: ShownRunbook, step: ShownStep): readonly Piece[] {
   if (content !== undefined) return stepPieces(content, step);
-  // Journals up to 0.4 have only the steps' parts.
+  // A redacted or stored run may have only the steps' parts.
   return step.parts.map((part) =>
     part.kind === "prose"
       ? { kind: "paragraph", line: step.line, spans: [{ text: part.text }] }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { objective, rto } from "../../../../test/support/judged-run.ts";
 import { measureCrash, runWith, type Some, some } from "../../../../test/support/run-facts.ts";
-import { down, OLDEST_RULES } from "../../../../test/support/synthetic-run.ts";
+import { down } from "../../../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../../../core/objective.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { StepFacts } from "../../../measure/fold/collect.ts";
@@ -75,7 +75,6 @@ test.each<[string, Parameters<typeof review>]>([
     [LENIENT, [step("cuts", 10_000), step("fence", 30_000)], until(30_000)],
   ],
   ["no fault", [LENIENT, FENCED, { ...EVIDENCE, windows: [] }]],
-  ["a stored run", [LENIENT, FENCED, { ...EVIDENCE, rules: OLDEST_RULES }]],
   ["another objective", [objective({ kind: "rpo-writes", limit: 0 }), FENCED]],
   ["no recovery", [LENIENT, FENCED, measureCrash({ behave: down(10_000, 99_000) })[1]]],
   [

@@ -3,7 +3,6 @@
 // disaster has no such wait.
 import { isServiceRto } from "../../../core/objective.ts";
 import type { ObjectiveResult } from "../../../core/records/record.ts";
-import { hasRule } from "../../../core/records/rules.ts";
 import type { Collected } from "../../../measure/fold/collect.ts";
 import { boundWindows } from "../../../measure/objectives.ts";
 import { type Evidence, findRecovery } from "../../../measure/recovery.ts";
@@ -41,8 +40,7 @@ export function voidIfFenceDelayed(
   evidence: Evidence,
 ): ObjectiveResult<Text> {
   const { spec, verdict } = result;
-  if (verdict !== "missed" || !isServiceRto(spec) || !hasRule(evidence.rules, "fenceTime"))
-    return result;
+  if (verdict !== "missed" || !isServiceRto(spec)) return result;
   const [window] = boundWindows(spec, evidence);
   const effects = collected.steps.flatMap(({ intent, injectedAtMs: atMs }) =>
     window !== undefined && atMs !== null && atMs >= window.faultAtMs && atMs < window.untilMs

@@ -40,7 +40,7 @@ const NEVER = new AbortController().signal;
 export interface SiteSettings {
   readonly params: SiteLedgerParams | undefined;
   readonly surroundings: Surroundings;
-  /** Absent in runs of 0.4.0, and on another machine. */
+  /** Absent on another machine. */
   readonly customers?: Customers | undefined;
 }
 

@@ -3,7 +3,7 @@
 import type { RunRecord } from "../../../core/records/record.ts";
 import { type Language, say } from "../../../text/say.ts";
 import { list, plainTable, type Section, verdictBadge, withNote } from "../../document/model.ts";
-import { bareVerdict, furtherReasons } from "../../format.ts";
+import { furtherReasons } from "../../format.ts";
 import { shownVerdict } from "../no-result.ts";
 
 export function detailsPart(record: RunRecord, language: Language): Section {
@@ -13,7 +13,7 @@ export function detailsPart(record: RunRecord, language: Language): Section {
     outcome === "refused" ||
     reasons.some((reason) => reason.includes(aborted.reason));
   const all = [
-    bareVerdict(record),
+    record.headline,
     ...furtherReasons(record, language),
     ...(isReported ? [] : [say`Stopped by ${aborted.by}: ${aborted.reason}`]),
     ...(recoveredLater && !leftBroken

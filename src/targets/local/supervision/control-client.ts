@@ -5,8 +5,7 @@ import { existsSync } from "node:fs";
 import { connect } from "node:net";
 import { createError, ERROR_CODES, type ErrorCode, FiredrillError } from "../../../core/errors.ts";
 import type { UndoTimer } from "../../../core/target/target.ts";
-import { say, type Text } from "../../../text/say.ts";
-import { storedMessage } from "../../../text/stored.ts";
+import { isMessage, say, type Text } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../../util/json.ts";
 import { ownProcess } from "../../../util/process-end.ts";
@@ -79,8 +78,8 @@ async function sendRequest(
   // A version 0.1 supervisor sends only English text.
   throw createError(
     code,
-    storedMessage(reply["said"]) ?? say`${reply["message"]}`,
-    storedMessage(reply["cure"]) ?? hint,
+    isMessage(reply["said"]) ? reply["said"] : say`${reply["message"]}`,
+    isMessage(reply["cure"]) ? reply["cure"] : hint,
   );
 }
 

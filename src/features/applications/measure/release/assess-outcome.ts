@@ -7,7 +7,6 @@ import { recordedText } from "../../../../core/records/recorded.ts";
 import type { CheckResult } from "../../../../measure/checkers/checker.ts";
 import { type Draft, WEIGHT } from "../../../../measure/findings/draft.ts";
 import type { Collected } from "../../../../measure/fold/collect.ts";
-import { namesImmutableField } from "../../../../measure/fold/old/rejected-release.ts";
 import type { Opinion } from "../../../../measure/judges/run-judge.ts";
 import { type Evidence, pickTimelines } from "../../../../measure/recovery.ts";
 import { sentence } from "../../../../text/layout.ts";
@@ -67,7 +66,7 @@ function draftFailure({ acts, effect }: Collected["steps"][number]): readonly Dr
   const failed = acts.map(readReleaseAct).find((each) => each?.status !== "done");
   if (effect?.failed !== true || failed === undefined) return [];
   const isRejected = failed.status === "rejected";
-  const isImmutable = failed.isImmutable ?? (isRejected && namesImmutableField(effect.because));
+  const isImmutable = failed.isImmutable === true;
   return [
     {
       kind: "step",

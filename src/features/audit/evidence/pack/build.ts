@@ -3,7 +3,7 @@
 
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { RunRecord } from "../../../../core/records/record.ts";
+import { digestResult } from "../../../../core/records/result-digest.ts";
 import { renderWithAliases } from "../../../../evidence/aliases.ts";
 import type { KnownKey } from "../../../../evidence/known-keys.ts";
 import {
@@ -14,7 +14,7 @@ import {
   readLedger,
   readLedgerText,
 } from "../../../../evidence/ledger/read.ts";
-import { foldRunFolder } from "../../../../evidence/reports.ts";
+import { readRunRecord } from "../../../../evidence/read-run.ts";
 import { digestFile, SUMS_FILE, sha256Sums } from "../../../../evidence/sums.ts";
 import { verifyFolder } from "../../../../evidence/verify/folder.ts";
 import { ledgerFile } from "../../../../journal/ledger.ts";
@@ -155,22 +155,18 @@ function packRun(
   if (redaction === null) {
     const verified = verifyFolder(from, { keys, ledger: null });
     copyFiles(from, to);
-    return { ...run, verified, record: foldRunFolder(to) };
+    return { ...run, verified, record: readRunRecord(to) };
   }
-  const original = foldRunFolder(from);
+  const original = readRunRecord(from);
   const { problem } = original.journal;
   // Redacting a broken chain would make a gap look like a redaction.
   if (problem !== null) return say`the run's journal is damaged and cannot be redacted: ${problem}`;
   redactRun(from, to, redaction);
-  const record = foldRunFolder(to);
-  if (listVerdicts(record) === listVerdicts(original))
+  const record = readRunRecord(to);
+  if (digestResult(record) === digestResult(original))
     return { ...run, verified: verifyFolder(to, { keys, ledger: null }), record };
   rmSync(to, { recursive: true });
   return say`a redacted copy would show another result than the run had`;
-}
-
-function listVerdicts({ outcome, leftBroken, objectives }: RunRecord): string {
-  return [outcome, leftBroken, ...objectives.map(({ verdict }) => verdict)].join();
 }
 
 function packExercise(

@@ -2,8 +2,7 @@
 import { PROTOCOLS } from "../../../../core/records/customers.ts";
 import { ENVIRONMENTS } from "../../../../core/target/environment.ts";
 import { CHINESE } from "../../../../text/languages.ts";
-import { type Message, messageText, splitSentence } from "../../../../text/say.ts";
-import { storedMessage } from "../../../../text/stored.ts";
+import { isMessage, type Message, messageText, splitSentence } from "../../../../text/say.ts";
 import { parseDuration } from "../../../../util/duration.ts";
 import { isObject } from "../../../../util/json.ts";
 import { ASSESSMENTS, STAGE_ANSWERS } from "../../../runbooks/core/records/runbook.ts";
@@ -37,7 +36,7 @@ export const PLAIN_FILTER: Filter = {
  * meaning.
  */
 const RESERVED_KEY =
-  /^(?:ts|prev|salt|type|phase|stage|kind|op|how|outcome|drill|assertion|run|event|ledgerHead|journalHead|controls)$/;
+  /^(?:ts|prev|salt|type|phase|stage|kind|op|how|outcome|drill|assertion|run|event|ledgerHead|journalHead|sealedBy|resultDigest|controls)$/;
 /** Keys where only these values are constants; in other events they hold a sentence or a name. */
 const RESERVED_VALUES: Readonly<Record<string, ReadonlySet<string>>> = {
   what: new Set(["dataVerified", "redundancyRestored", "normalRestored", "redundancyLost"]),
@@ -75,8 +74,8 @@ export function filterLine(
         return mode === "kept"
           ? keepText(key, each, filter)
           : maskField(each, line, fields, filter);
-      const message = fields.isMap || inner?.isMap ? undefined : storedMessage(each);
-      if (message !== undefined) return filterMessage(message, mode, filter);
+      if (!fields.isMap && !inner?.isMap && isMessage(each))
+        return filterMessage(each, mode, filter);
       return isObject(each) ? filterLine(each, inner ?? fields, filter) : each;
     };
     return [
@@ -124,8 +123,8 @@ function maskField(
 ): string {
   if (fields === SETTINGS) return parseDuration(text) === undefined ? maskText(text, filter) : text;
   const message = Object.values(siblings)
-    .map(storedMessage)
-    .find((each) => each !== undefined && messageText(each) === text);
+    .filter(isMessage)
+    .find((each) => messageText(each) === text);
   return message === undefined
     ? maskText(text, filter)
     : messageText(filterMessage(message, "masked", filter));
@@ -153,7 +152,7 @@ export function filterMessage(message: Message, mode: Mode, filter: Filter): Mes
   return { say: filter.replace(message.say), ...(values !== undefined && { with: values }) };
 }
 
-/** The dictionary has every sentence that any release could put into a report. */
+/** The dictionary has every sentence that this version can put into a report. */
 function isOurs(sentence: string): boolean {
   return Object.hasOwn(CHINESE.words, sentence);
 }

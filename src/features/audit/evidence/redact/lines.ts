@@ -96,7 +96,7 @@ function parseLine(line: string): Line {
   return value;
 }
 
-function copyLine(
+export function copyLine(
   line: Line,
   fields: Fields,
   { replace, tokenOf, dropLostExamples }: LineRedaction,

@@ -254,9 +254,9 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
   "run.finished": {
     kept: "outcome leftBroken",
     masked: "reasons",
-    inner: { verdicts: { rest: "kept" } },
+    inner: { verdicts: KEPT_MAP },
   },
-  "run.sealed": { kept: "events" },
+  "run.sealed": { kept: "events sealedBy resultDigest" },
 
   "runbook.started": {
     kept: `step file title by faults limitMs netAtMs healthyWithinMs steps on number line endLine
@@ -327,6 +327,23 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
   },
   "surroundings.checked": { kept: "policies", masked: "blocked" },
 } satisfies Record<EventType, Fields> & Record<string, Fields>;
+
+/** The result in another version's run.json. Its sentences are plain text, so none can stay. */
+export const RESULT_FIELDS: Fields = {
+  kept: "outcome leftBroken exitCode",
+  inner: {
+    objectives: {
+      kept: "verdict promise measured measuredValue subject recoveredBy bounds low high unseen resolution",
+      masked: "because accepted",
+      inner: { spec: journalFields("run.started").inner?.["data"] ?? {} },
+    },
+    recoveries: {
+      kept: `by kind subject measured longest valueMs lowMs highMs resolutionMs neverLost
+        sinceRepairMs`,
+      masked: "why",
+    },
+  },
+};
 
 export const LEDGER_FIELDS: Fields = {
   kept: "seq ts event run playbook target drills operator outcome exitCode journalHead prev salt",

@@ -10,17 +10,19 @@ import {
   findTokens,
   REDACTION_FILE,
 } from "../../../../evidence/aliases.ts";
-import { DIGESTS_FILE, writeReports } from "../../../../evidence/reports.ts";
+import { readStoredRecord } from "../../../../evidence/other-version.ts";
+import { DIGESTS_FILE } from "../../../../evidence/redacted-journal.ts";
+import { renderAs, writeReports } from "../../../../evidence/reports.ts";
 import { SUMS_FILE, SUMS_SIGNATURE_FILE, sha256Sums } from "../../../../evidence/sums.ts";
 import { readJournal } from "../../../../journal/journal.ts";
 import type { LedgerEntry } from "../../../../journal/ledger-chain.ts";
-import { withRequestTarget } from "../../../../measure/fold/old/request-label.ts";
 import type { Message } from "../../../../text/say.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
 import { version } from "../../../../util/version.ts";
 import { isAmendment } from "../../../runbooks/measure/answers.ts";
 import { filterMessage, PLAIN_FILTER } from "./filter.ts";
 import { type LineRedaction, redactJournal, redactLedgerLine } from "./lines.ts";
+import { redactRecord } from "./record.ts";
 import { type RedactNames, type RedactRules, redactText } from "./rules.ts";
 import type { Tokens } from "./tokens.ts";
 
@@ -83,7 +85,7 @@ export function collectNames(
         event.data.by !== "firedrill"
       )
         names.operator.add(event.data.by);
-      if (event.type === "probe.placed") addresses.add(withRequestTarget(event.data).host);
+      if (event.type === "probe.placed") addresses.add(event.data.host);
       if (event.type === "probes.started" && event.data.sentinel !== null)
         names.key.add(event.data.sentinel.prefix);
     }
@@ -113,10 +115,8 @@ function listTargetNames({ target, invocation }: RunStarted): readonly string[] 
  */
 export function redactRun(from: string, to: string, redaction: Redaction): void {
   mkdirSync(to, { recursive: true });
-  const redacted = redactJournal(
-    readFileSync(join(from, "events.jsonl"), "utf8"),
-    lineRules(redaction),
-  );
+  const rules = lineRules(redaction);
+  const redacted = redactJournal(readFileSync(join(from, "events.jsonl"), "utf8"), rules);
   writeFileSync(join(to, "events.jsonl"), redacted.text);
   writeFileSync(join(to, DIGESTS_FILE), redacted.digests.map((digest) => `${digest}\n`).join(""));
   const originals = [
@@ -128,7 +128,7 @@ export function redactRun(from: string, to: string, redaction: Redaction): void 
   const used = new Set(findTokens(redacted.text));
   const marker = {
     schema: "firedrill.dev/redaction/v1",
-    /** The Firedrill version that wrote these reports; missing in copies made by 0.1.0. */
+    /** The Firedrill version that wrote these reports. */
     version: version(),
     fields: [...redaction.fields].sort(),
     words: redaction.words.length,
@@ -142,6 +142,9 @@ export function redactRun(from: string, to: string, redaction: Redaction): void 
       "attestation and review of the original: both name people or targets, and neither can be changed",
   };
   writeFileSync(join(to, REDACTION_FILE), `${JSON.stringify(marker, null, 1)}\n`);
+  const stored = readStoredRecord(from, readJournal(join(from, "events.jsonl")));
+  if (stored !== null)
+    writeFileSync(join(to, "run.json"), renderAs(redactRecord(stored, to, rules), "json"));
   writeReports(to);
   writeFileSync(join(to, SUMS_FILE), sha256Sums(to));
 }

@@ -1,15 +1,20 @@
 // Verifies a redacted copy against the signed original: the signed file list, the line digests that
 // it covers, and every line.
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { REDACTION_FILE } from "../../../../evidence/aliases.ts";
+import type { RunRecord } from "../../../../core/records/record.ts";
+import { isMarked } from "../../../../core/records/redaction-mark.ts";
+import { digestResult } from "../../../../core/records/result-digest.ts";
 import { judgeKey, type KnownKey } from "../../../../evidence/known-keys.ts";
+import { findOtherVersion } from "../../../../evidence/other-version.ts";
 import {
+  DIGESTS_FILE,
   parseDigests,
   type RedactedJournal,
   readRedactedJournal,
 } from "../../../../evidence/redacted-journal.ts";
-import { DIGESTS_FILE, derivedFiles } from "../../../../evidence/reports.ts";
+import { derivedFiles } from "../../../../evidence/reports.ts";
 import { parseSums } from "../../../../evidence/sums.ts";
 import type { Check, CheckResults } from "../../../../evidence/verify/check.ts";
 import {
@@ -35,11 +40,12 @@ export function verifyRedacted(dir: string, { keys, ledger }: TrustedInputs): Ve
   const finished = journal.events.findLast((event) => event.type === "run.finished");
   const rebuilt = journal.problem === null && started !== undefined ? derivedFiles(dir) : null;
   const versions = {
-    ran: redactorVersion(dir) ?? started?.data.tool.version ?? null,
+    ran: findOtherVersion(dir, journal.events) ?? version(),
     now: version(),
   };
   const files = checkFiles(dir, rebuilt, true, versions);
   const compared = rebuilt === null ? NOTHING_COMPARED : checkRebuilt(dir, rebuilt, versions);
+  const recordText = compared.reworded.length === 0 ? rebuilt?.get("run.json") : undefined;
   const attempts = checkLedger(ledger, {
     run: started?.data.run ?? null,
     ledgerHead: started?.data.ledgerHead ?? null,
@@ -56,6 +62,7 @@ export function verifyRedacted(dir: string, { keys, ledger }: TrustedInputs): Ve
     ...journalChecks(journal),
     ...checkStoredResult(dir, finished?.data, compared),
     ...compared.checks,
+    ...(recordText === undefined ? [] : [checkSealedResult(journal, recordText)]),
     ...attempts.checks,
     ...signature.checks,
   ];
@@ -80,12 +87,20 @@ export function verifyRedacted(dir: string, { keys, ledger }: TrustedInputs): Ve
 }
 
 /**
- * The version that wrote the copy's reports. Null if unrecorded, as in 0.1.0; it was then at least
- * the version that ran the drill.
+ * Nobody can check what a redacted line says. The seal is never redacted, so the result must be the
+ * one that the seal holds.
  */
-function redactorVersion(dir: string): string | null {
-  const marker = readTextFile(dir, REDACTION_FILE);
-  return marker === null ? null : (/^ "version": "([^"]*)",?$/m.exec(marker)?.[1] ?? null);
+function checkSealedResult({ events }: RedactedJournal, recordText: string): Check {
+  const seal = events.at(-1);
+  const ok =
+    seal?.type === "run.sealed" &&
+    !isMarked({ ...seal }) &&
+    // We just generated the record, so it needs no validation.
+    seal.data.resultDigest === digestResult(JSON.parse(recordText) as RunRecord);
+  const detail = ok
+    ? say`the outcome, verdicts and figures are those of the original`
+    : say`a redacted line was edited: the outcome, a verdict or a figure is not the original's`;
+  return { name: "original", ok, detail };
 }
 
 /** The original's file list must match this exact list of line digests. */

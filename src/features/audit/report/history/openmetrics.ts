@@ -242,7 +242,7 @@ class Labeller {
   readonly #taken = new Set<string>();
 
   /**
-   * Empty labels are left out, so a playbook without a subject keeps the series that it had in 0.3.
+   * Empty labels are left out, because Prometheus treats them as absent.
    */
   ofSubject({ playbook, target, subject }: SubjectKey): Labels {
     return {

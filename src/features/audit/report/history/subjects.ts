@@ -13,7 +13,7 @@ interface SubjectAttempt extends Omit<SubjectKey, "subject"> {
   /** ISO time. */
   readonly startedAt: string;
   /**
-   * Null: not recorded, as when a fleet could not reach the cluster, or a folder of 0.3 is gone.
+   * Null: not recorded, as when a fleet could not reach the cluster.
    */
   readonly subject: string | null;
   /**

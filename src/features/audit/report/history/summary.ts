@@ -9,13 +9,9 @@ import type { Outcome, Verdict } from "../../../../core/outcome.ts";
 import type { AlarmStage } from "../../../../core/records/alarm.ts";
 import type { ObjectiveResult, Recoverer, RunRecord } from "../../../../core/records/record.ts";
 import { isRehearsal, runSubject, runTarget } from "../../../../core/records/subject.ts";
-import {
-  bareVerdict,
-  OUTCOME_SIGN,
-  thresholdValue,
-  VERDICT_SIGN,
-} from "../../../../report/format.ts";
+import { OUTCOME_SIGN, thresholdValue, VERDICT_SIGN } from "../../../../report/format.ts";
 import { RECOVERER_TEXT } from "../../../../report/terms.ts";
+import { readHeadline } from "../../../../stored/record.ts";
 import { type Message, messageText, say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { stableStringify } from "../../../../util/json.ts";
@@ -159,7 +155,7 @@ export function summarizeRecord(record: SummarySource): RunSummary {
     leftBroken: record.leftBroken,
     complete: record.complete,
     hasResult: hasResult(record, traits.has("faultInjected")),
-    text: bareVerdict(record),
+    text: readHeadline(record),
     objectives: allObjectives(record).map((objective) => objectiveSummary(objective, record, lost)),
     ...(record.runbooks && { runbooks: record.runbooks.map(runbookTimes) }),
     drills: drilled.map(({ drill, effect }) => ({

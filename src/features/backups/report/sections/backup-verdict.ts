@@ -25,7 +25,7 @@ import { LEVEL_COLUMNS, type RebuildRow, rebuildViews, WORKLOAD_COLUMNS } from "
 
 const MAX_ROWS = 200;
 
-/** Builds the section. Null for runs that rehearsed no backup, and for those of 0.3.0. */
+/** Builds the section. Null for a record without a backup's verdict. */
 export function backupVerdictSection(record: RunRecord): Section | null {
   const body = record.steps.flatMap((step) =>
     backupVerdicts({ steps: [step] }).flatMap((verdict) =>

@@ -1,4 +1,5 @@
 // Runs the review command on copies of a sealed and signed sample run.
+
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -15,6 +16,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { type CliResult, captureIo, invokeCommand } from "../../../../../test/support/run-cli.ts";
+import { SAMPLES } from "../../../../../test/support/sample-runs.ts";
 import type { Io } from "../../../../app/io.ts";
 import { generateKey, parseSigner } from "../../../../evidence/keys.ts";
 import { type KeyRole, type KnownKey, singleKey } from "../../../../evidence/known-keys.ts";
@@ -27,9 +29,8 @@ import { readReview } from "../../evidence/review/file.ts";
 import { verifyReview } from "../../evidence/review/verify.ts";
 import { help, run } from "./review.ts";
 
-const RUNS = fileURLToPath(new URL("../../../../../test/fixtures/runs/", import.meta.url));
 /** Two runs that passed. */
-const [FIRST = "", SECOND = ""] = readdirSync(RUNS).filter((name) =>
+const [FIRST = "", SECOND = ""] = readdirSync(SAMPLES).filter((name) =>
   /-(leader-crash|total-loss-restore)-/.test(name),
 );
 const RUN_KEY = generateKey(undefined);
@@ -40,7 +41,7 @@ const OTHER_KEY = generateKey(undefined);
 const rendered = mkdtempSync(join(tmpdir(), "fd-review-runs-"));
 beforeAll(() => {
   for (const name of [FIRST, SECOND]) {
-    cpSync(join(RUNS, name), join(rendered, name), { recursive: true });
+    cpSync(join(SAMPLES, name), join(rendered, name), { recursive: true });
     writeReports(join(rendered, name));
   }
 });

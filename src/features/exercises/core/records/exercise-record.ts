@@ -19,7 +19,7 @@ export interface LimitRecord<Words = string> {
   readonly limit: Words;
   /** Null if the drill did not run, or left this objective out. */
   readonly result: { readonly verdict: Verdict; readonly measured: Words } | null;
-  /** Who chose the value. Plans up to 0.5.0 don't say. */
+  /** Who chose the value. A stored plan may not say. */
   readonly origin: "default" | "team" | "unknown";
   /** Where the team says that it comes from. */
   readonly source: string | null;
@@ -35,7 +35,6 @@ export interface DrillRecord<Words = string> extends DrillResult {
   readonly victims: readonly string[];
   readonly plannedVictims: readonly string[];
   readonly objectives: readonly ObjectiveResult[];
-  /** Absent in records up to 0.5.0. */
   readonly limits?: readonly LimitRecord<Words>[];
   /** Number of its objectives that still use one of Firedrill's defaults; absent if none do. */
   readonly exampleLimits?: number;
@@ -63,7 +62,7 @@ export interface ExerciseRecord<Words = string>
   readonly state: "finished" | "paused" | "open";
   readonly operators: readonly string[];
   readonly approvers: readonly string[];
-  /** The ids of the keys that it ran with, and null if it ran without. Absent up to 0.5.0. */
+  /** The ids of the keys that it ran with, and null if it ran without. */
   readonly signedBy?: readonly (string | null)[];
   readonly check?: ExerciseCheck<Words>;
   readonly outcome: Outcome;
@@ -73,12 +72,12 @@ export interface ExerciseRecord<Words = string>
   readonly drills: readonly DrillRecord<Words>[];
   readonly leftOut: readonly {
     readonly playbook: string;
-    /** AREA/NAME for a shipped playbook. Absent up to 0.5.0. */
+    /** AREA/NAME for a shipped playbook. */
     readonly displayName?: string;
     readonly title: Words;
     readonly reasons: readonly Words[];
   }[];
-  /** The disasters that no planned drill rehearses. Absent up to 0.6. */
+  /** The disasters that no planned drill rehearses. */
   readonly notPlanned?: readonly Disaster[];
   readonly previous: ExerciseResult | null;
   readonly proposals: readonly Proposal<Words>[];

@@ -26,9 +26,8 @@ export interface PlannedLimit {
 }
 
 export interface PlannedDrill extends ResolvedDrill {
-  /** Its objectives in words, in plans of 0.4.0 and 0.5.0. */
+  /** Its objectives in words, which only stored plans have. */
   readonly limits?: readonly string[];
-  /** Absent in plans up to 0.5.0. */
   readonly objectives?: readonly PlannedLimit[];
 }
 
@@ -55,7 +54,7 @@ export interface ExercisePlan {
   /** Playbooks that can't run on this cluster. */
   readonly leftOut: readonly {
     readonly playbook: string;
-    /** AREA/NAME for a shipped playbook. Absent up to 0.5.0. */
+    /** AREA/NAME for a shipped playbook. */
     readonly displayName?: string;
     readonly title: string;
     readonly reasons: readonly Text[];
@@ -156,7 +155,7 @@ interface Session {
   readonly host: string;
   readonly version: string;
   readonly approval: UsedApproval | null;
-  /** The id of the signing key; null without one. Absent up to 0.5.0, like `check`. */
+  /** The id of the signing key; null without one.0, like `check`. */
   readonly signedBy?: string | null;
   readonly check?: ExerciseCheck;
 }
@@ -167,7 +166,7 @@ interface EventData {
     readonly digest: string;
     readonly plan: ExercisePlan;
     readonly previous: ExerciseResult | null;
-    /** Those that no drill of the plan rehearses. Absent up to 0.6. */
+    /** Those that no drill of the plan rehearses. */
     readonly notPlanned?: readonly Disaster[];
   };
   readonly "exercise.continued": Session;

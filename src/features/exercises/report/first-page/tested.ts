@@ -9,7 +9,7 @@ import { type Finding, findLead } from "../../../../core/records/finding.ts";
 import type { ObjectiveResult, RunRecord } from "../../../../core/records/record.ts";
 import { limitUsage } from "../../../../measure/fold/limit-usage.ts";
 import { isLoss, isOutage } from "../../../../measure/fold/verdict.ts";
-import { bareVerdict, thresholdValue } from "../../../../report/format.ts";
+import { thresholdValue } from "../../../../report/format.ts";
 import { faultFigures } from "../../../../report/run/fault-figures.ts";
 import { sentence } from "../../../../text/layout.ts";
 import { counted, messageText, say, type Text } from "../../../../text/say.ts";
@@ -104,7 +104,7 @@ function describeTested(drill: DrillRecord<Text>, name: Text, record?: RunRecord
     ...common,
     headline:
       finding === undefined
-        ? { ...noFigure(say`not measured`), subject: splitLead(bareVerdict(record))[0] }
+        ? { ...noFigure(say`not measured`), subject: splitLead(record.headline)[0] }
         : readHeadline(drill, finding, objective),
     enders: listEnders(record, objective),
     longest: preferHeadline(findLongestOutage(record), objective),
@@ -138,7 +138,7 @@ function noFigure(value: Text): Headline {
 }
 
 /** The finding that leads the drill's own report, or the next one if that has no figure. */
-function pickFinding({ findings = [], objectives, outcome }: RunRecord): Finding | undefined {
+function pickFinding({ findings, objectives, outcome }: RunRecord): Finding | undefined {
   const isAboutData = ({ kind, objective }: Finding): boolean =>
     kind === "loss" || objectives.some((each) => each.spec.id === objective && isLoss(each));
   return findLead(
@@ -241,7 +241,7 @@ function findLongestOutage(record: RunRecord): LongestOutage | null {
     .map(({ durationMs, toMs }) => ({ ms: durationMs, isOpen: toMs === null }));
   const [longest = null] = [...judged, ...seen].toSorted((a, b) => b.ms - a.ms);
   // A step that times an outage itself gives no number to compare.
-  const hasOwnLimit = record.findings?.some(
+  const hasOwnLimit = record.findings.some(
     ({ kind, objective }) => kind === "limit" && objective === undefined,
   );
   return longest?.ms === 0 && hasOwnLimit === true ? null : longest;
@@ -272,7 +272,7 @@ function readLoss({ lostWrites }: DrillRecord<Text>, record: RunRecord): Reading
   );
   if (worst !== undefined) {
     const { spec, measured, verdict } = worst;
-    const finding = record.findings?.find(({ objective }) => objective === spec.id);
+    const finding = record.findings.find(({ objective }) => objective === spec.id);
     const isCount = spec.promise.kind === "rpo-writes";
     const limit = thresholdValue(spec.promise);
     return {

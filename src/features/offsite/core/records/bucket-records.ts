@@ -19,7 +19,7 @@ export const attemptShape = z.looseObject({
   playbook: z.string(),
   /**
    * The backup, database or service that it drilled; empty if the playbook alone identifies it.
-   * Absent if unknown, as in 0.3 records.
+   * Absent if unknown.
    */
   subject: z.string().optional(),
   /** "TYPE:NAME" of a target that outlasts the run. */

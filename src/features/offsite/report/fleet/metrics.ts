@@ -82,7 +82,7 @@ export function fleetMetrics({ clusters, nowMs }: FleetStatus): string {
   ]);
 }
 
-/** An empty subject is omitted, which keeps the series the same as in 0.3. */
+/** An empty subject is omitted, because Prometheus treats an empty label as absent. */
 function subjectLabels(cluster: string, of: SubjectKey | null): Labels {
   if (of === null) return { target: cluster };
   const subject = subjectDetail(of);

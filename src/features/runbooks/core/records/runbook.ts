@@ -28,8 +28,8 @@ export interface StageAnswer {
 
 export interface StageAsked extends Pick<StageAnswer, "step" | "stage"> {
   /**
-   * Whether the cluster was healthy when people began a numbered step. Missing in older journals,
-   * whose `runbook.ended` has already weighed the answers.
+   * Whether the cluster was healthy when people began a numbered step. If it is missing,
+   * `runbook.ended` has already weighed the answers.
    */
   readonly wasHealthy?: boolean;
 }
@@ -85,14 +85,14 @@ export interface RunbookStarted {
   readonly limitMs: number;
   /** When the runner undoes the faults itself, in ms since the run's start. */
   readonly netAtMs: number;
-  /** Time from the last step to a healthy cluster. Missing for a rebuild, and in older journals. */
+  /** Time from the last step to a healthy cluster. Missing for a rebuild. */
   readonly healthyWithinMs?: number;
   /** Variables that point people's tools at a cluster that Firedrill created. */
   readonly variables?: Readonly<Record<string, string>>;
   readonly steps: readonly ShownStep[];
-  /** The whole file. Missing up to 0.4. */
+  /** The whole file. */
   readonly content?: readonly Piece[];
-  /** The lines of blocks that may hold commands, but that no step runs. Missing up to 0.6. */
+  /** The lines of blocks that may hold commands, but that no step runs. */
   readonly leftOutLines?: readonly number[];
 }
 

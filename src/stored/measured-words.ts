@@ -1,6 +1,6 @@
 // A run.json holds each measurement only in English. These are the wordings of released versions.
-import { storedEnglish } from "../../../text/layout.ts";
-import { type Message, say, type Text } from "../../../text/say.ts";
+import { storedEnglish } from "../text/layout.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 
 const MEASURED: readonly (readonly [RegExp, (...times: readonly string[]) => Message])[] = [
   [/^more than (.+)$/, (time) => say`more than ${time}`],

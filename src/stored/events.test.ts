@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { undoneByTimerAt } from "./fired-timer.ts";
-import { addNoteFields } from "./old/timer-note.ts";
+import type { EventData, RunEvent } from "../core/records/event.ts";
+import { undoneByTimerAt } from "../core/records/fired-timer.ts";
+import { upgradeEvent } from "./events.ts";
 
 const at = "2026-01-01T00:00:05.000Z";
 
@@ -15,5 +16,6 @@ test.each([
   ["failed", null],
 ])("a released note of a timer that %s", (state, expected) => {
   const text = `the auto-undo timer of "a (b)" fired on the target before anybody undid it (${state}): ${at}`;
-  expect(undoneByTimerAt([addNoteFields({ kind: "deviation", text })], "a (b)")).toBe(expected);
+  const { data } = upgradeEvent({ type: "note", data: { kind: "deviation", text } } as RunEvent);
+  expect(undoneByTimerAt([data as EventData<"note">], "a (b)")).toBe(expected);
 });

@@ -1,5 +1,5 @@
 // Finds when an auto-undo timer undid a fault.
-import type { RunEvent } from "../../core/records/event.ts";
+import type { RunEvent } from "./event.ts";
 
 type Note = Extract<RunEvent, { type: "note" }>["data"];
 
