@@ -17,6 +17,7 @@ export const command = defineAssertion({
     argv: z
       .array(z.string())
       .min(1)
+      .meta({ examples: [["./smoke-test.sh"]] })
       .describe("The program and its arguments, one list entry each. It must not change anything."),
     exitCode: z.int().min(0).max(255).default(0).describe("The expected exit code."),
     expects: z

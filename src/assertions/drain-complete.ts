@@ -40,7 +40,11 @@ export const drainComplete = defineAssertion({
     "Checks what an earlier drain evicted. Fails if a Job failed after its pod was evicted, or if a pod behind one of your Services was replaced on the drained node itself. Other pods that came back are only named. A Job that is gone, can't be read or passed its deadline counts as not checked, and so does a pod that came back if Services can't be listed. A single failed index of a Job that goes on is not noticed.",
   needs: ["kube"],
   params: z.strictObject({
-    from: z.string().min(1).describe("Name of the step that drained the node."),
+    from: z
+      .string()
+      .min(1)
+      .meta({ examples: ["Drain a node"] })
+      .describe("Name of the step that drained the node."),
   }),
   permissions: () => [
     { verbs: ["list"], on: "pods", purpose: say`list the pods on a node` },

@@ -14,7 +14,10 @@ export const http = defineAssertion({
     "GETs a URL from the runner's machine, without following redirects, and compares the status.",
   needs: [],
   params: z.strictObject({
-    url: z.url({ protocol: /^https?$/ }).describe("What to GET."),
+    url: z
+      .url({ protocol: /^https?$/ })
+      .meta({ examples: ["https://shop.example.org/healthz"] })
+      .describe("What to GET."),
     throughApi: z
       .boolean()
       .default(false)

@@ -20,8 +20,16 @@ export const podCommand = defineAssertion({
     "Runs a program, such as psql, mysql or wget, in the first running pod that matches a selector. It must exit with 0.",
   needs: ["kube"],
   params: z.strictObject({
-    namespace: z.string().min(1).describe("The pod's namespace."),
-    selector: z.string().min(1).describe("Label selector that picks the pod."),
+    namespace: z
+      .string()
+      .min(1)
+      .meta({ examples: ["shop"] })
+      .describe("The pod's namespace."),
+    selector: z
+      .string()
+      .min(1)
+      .meta({ examples: ["app=db"] })
+      .describe("Label selector that picks the pod."),
     container: z
       .string()
       .min(1)
@@ -30,6 +38,7 @@ export const podCommand = defineAssertion({
     argv: z
       .array(z.string())
       .min(1)
+      .meta({ examples: [["pg_isready"]] })
       .describe("The program and its arguments, one list entry each. It must not change anything."),
     prints: z
       .string()

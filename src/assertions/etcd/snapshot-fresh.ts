@@ -18,6 +18,7 @@ export const snapshotFresh = defineAssertion({
     from: z
       .string()
       .min(1)
+      .meta({ examples: ["Take a snapshot"] })
       .describe("Name of the step that took the snapshot.")
       .register(snapshotSources, { files: false }),
     maxAge: duration().describe("Maximum age of the snapshot."),

@@ -46,9 +46,11 @@ export const change = defineDrill({
   addsObjects: true,
   findingCodes: ["NOT_ACCOMPLISHED"],
   params: z.strictObject({
-    command: program().describe(
-      "A line for `sh -e`, or a list of a program and its arguments. A line with a pipe runs in `bash -eo pipefail`.",
-    ),
+    command: program()
+      .meta({ examples: ["./migrate.sh"] })
+      .describe(
+        "A line for `sh -e`, or a list of a program and its arguments. A line with a pipe runs in `bash -eo pipefail`.",
+      ),
     timeout: duration().prefault("20m").describe("Time limit for the command."),
     check: program()
       .optional()

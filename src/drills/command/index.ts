@@ -22,7 +22,9 @@ export const command = defineDrill({
   goal: "come-back",
   addsObjects: true,
   params: z.strictObject({
-    argv: argv().describe("The program and its arguments, one list entry each."),
+    argv: argv()
+      .meta({ examples: [["./cause-fault.sh"]] })
+      .describe("The program and its arguments, one list entry each."),
     undo: argv()
       .optional()
       .describe(

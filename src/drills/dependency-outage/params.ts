@@ -27,6 +27,7 @@ export const outageParams = z
             "write host names, IP addresses or networks such as 10.8.0.0/16, without a scheme or a port",
         },
       )
+      .meta({ examples: ["db.example.org"] })
       .describe(
         "The dependency: host names, IP addresses, networks or Services (NAME.NAMESPACE.svc), separated by commas. 0.0.0.0/0 with ports means those ports on any host. The drill is refused while this is empty.",
       ),

@@ -19,6 +19,7 @@ export const manual = defineDrill({
     prompt: z
       .string()
       .min(1)
+      .meta({ examples: ["Unplug the uplink of rack 2, and answer when it is out."] })
       .describe("What the person is asked to do, and what to answer when it is done."),
     undo: z
       .string()

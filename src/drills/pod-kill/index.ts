@@ -31,10 +31,15 @@ export const podKill = defineDrill({
   blastRadius: "none",
   watchers: ["workloads", "customers"],
   params: z.strictObject({
-    namespace: z.string().min(1).describe("The pods' namespace."),
+    namespace: z
+      .string()
+      .min(1)
+      .meta({ examples: ["shop"] })
+      .describe("The pods' namespace."),
     selector: z
       .string()
       .min(1)
+      .meta({ examples: ["app=web"] })
       .describe("Label selector that picks the pods, for example app=web."),
     pods: z
       .union([z.enum(["one", "all"]), z.int().min(1)])

@@ -28,6 +28,7 @@ export type SnapshotFile = {
 export const snapshotSource: z.ZodString = z
   .string()
   .min(1)
+  .meta({ examples: ["Take a snapshot"] })
   .describe(
     "Name of the earlier step that took the snapshot, or the path of a backup file, which may be compressed (gzip, zip, zstd). A relative path starts at the playbook's folder.",
   )

@@ -10,8 +10,8 @@ export interface FieldRow {
   readonly required: boolean;
   /** As YAML; null without one. */
   readonly byDefault: string | null;
-  /** Its example, its default, or a placeholder of its type. */
-  readonly sample: string;
+  /** Its default or else its example, as YAML; null if it has neither. */
+  readonly sample: string | null;
   readonly description: string | null;
 }
 
@@ -40,13 +40,14 @@ export function propertyRows(schema: JsonSchema): readonly FieldRow[] {
     const examples = Array.isArray(field["examples"])
       ? (field["examples"] as readonly unknown[])
       : [];
-    const sample = examples[0] ?? field["default"];
+    // The example may be that of the field's type, such as "leader", which this field can reject.
+    const sample = field["default"] ?? examples[0];
     return {
       name,
       type: describeType(field),
       required: required.includes(name),
       byDefault: field["default"] === undefined ? null : inline(field["default"]),
-      sample: sample === undefined ? placeholder(field) : inline(sample),
+      sample: sample === undefined ? null : inline(sample),
       description: typeof field["description"] === "string" ? field["description"] : null,
     };
   });
@@ -134,29 +135,4 @@ export function inline(value: unknown): string {
       : `{ ${entries.map(([key, item]) => `${key}: ${inline(item)}`).join(", ")} }`;
   }
   return JSON.stringify(value);
-}
-
-function placeholder(field: JsonSchema): string {
-  const union = field["anyOf"] ?? field["oneOf"];
-  const first = Array.isArray(union) ? union.filter(isObject).find(notExpression) : undefined;
-  if (first !== undefined) return placeholder(first);
-  if (Array.isArray(field["enum"])) return inline(field["enum"][0]);
-  if ("title" in field || "const" in field) return describeType(field);
-  switch (field["type"]) {
-    case "array":
-      return isObject(field["items"]) && field["items"]["type"] === "string"
-        ? `[${placeholder(field["items"])}]`
-        : "[]";
-    case "object":
-      return "{}";
-    case "integer":
-    case "number":
-      return "1";
-    case "boolean":
-      return "true";
-    case "string":
-      return field["format"] === "uri" ? "http://127.0.0.1:8080/" : "value";
-    default:
-      return describeType(field);
-  }
 }

@@ -135,9 +135,10 @@ function describeNeeds(capabilities: readonly Capability[]): string {
     : capabilities.map((name) => `${name} (${messageText(CAPABILITIES[name])})`).join("; ");
 }
 
-// Shows the required fields, or else the first one, so that the example has something to show.
+// Shows the required fields, or else the first one that has a sample. A value is never guessed, so
+// a required field needs `examples` in its schema.
 function samples(rows: readonly FieldRow[]): readonly string[] {
-  const own = rows.filter((row) => !row.name.includes("."));
+  const own = rows.filter((row) => !row.name.includes(".") && row.sample !== null);
   const required = own.filter((row) => row.required);
   return (required.length > 0 ? required : own.slice(0, 1)).map(
     (row) => `${row.name}: ${row.sample}`,

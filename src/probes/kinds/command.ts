@@ -7,6 +7,7 @@ export const commandParams = z.strictObject({
   argv: z
     .array(z.string())
     .min(1)
+    .meta({ examples: [["node", "checkout.js"]] })
     .describe("Program that sends requests until it is killed, and prints one JSON line for each."),
   format: z
     .enum(["lines", "k6"])

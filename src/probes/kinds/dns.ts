@@ -12,7 +12,11 @@ export const dns: ProbeKind = defineProbe({
   rows: "single",
   traits: { measures: "other", label: say`DNS lookups` },
   params: z.strictObject({
-    name: z.string().min(1).describe("The name to look up."),
+    name: z
+      .string()
+      .min(1)
+      .meta({ examples: ["shop.example.org"] })
+      .describe("The name to look up."),
     authoritative: z
       .boolean()
       .optional()

@@ -14,7 +14,10 @@ export const http: ProbeKind = defineProbe({
   traits: { measures: "application" },
   permissions: secretPermissions,
   params: z.strictObject({
-    url: z.url({ protocol: /^https?$/ }).describe("The URL to request."),
+    url: z
+      .url({ protocol: /^https?$/ })
+      .meta({ examples: ["https://shop.example.org/cart"] })
+      .describe("The URL to request."),
     status: z
       .number()
       .int()

@@ -15,6 +15,7 @@ export const kubeconfig: ProbeKind = defineProbe({
     file: z
       .string()
       .min(1)
+      .meta({ examples: ["emergency.kubeconfig"] })
       .describe(
         "The kubeconfig to test, such as a break-glass one that doesn't depend on your login service.",
       ),

@@ -10,7 +10,17 @@ export const tcp: ProbeKind = defineProbe({
   rows: "single",
   traits: { measures: "application" },
   params: z.strictObject({
-    host: z.string().min(1).describe("Name or address to connect to."),
-    port: z.number().int().min(1).max(65_535).describe("Port to connect to."),
+    host: z
+      .string()
+      .min(1)
+      .meta({ examples: ["db.example.org"] })
+      .describe("Name or address to connect to."),
+    port: z
+      .number()
+      .int()
+      .min(1)
+      .max(65_535)
+      .meta({ examples: [5432] })
+      .describe("Port to connect to."),
   }),
 });

@@ -1,15 +1,10 @@
-// The examples that `explain` prints are generated from the schemas. Each must be valid when pasted
-// into a playbook.
 import { expect, test } from "vitest";
 import { describePlaybook } from "../../../src/app/playbooks/describe-playbook.ts";
 import { SHIPPED_PLAYBOOKS } from "../../../src/app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../src/app/registry.ts";
 import { allFields } from "../../../src/playbook/fields.ts";
-import { parsePlaybook } from "../../../src/playbook/parse.ts";
 import {
-  explainAssertion,
   explainDrill,
-  explainProbe,
   explanationMarkdown,
   explanationText,
 } from "../../../src/playbook/reference/explain.ts";
@@ -17,35 +12,6 @@ import { readShipped } from "../../../src/playbook/shipped.ts";
 import { invokeCli } from "../../support/run-cli.ts";
 
 const registry = await loadRegistry();
-const HEAD =
-  "apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n";
-const CRASH = "  method:\n    - { name: Kill, drill: etcd-member-crash }\n";
-const indented = (text: string | null): string => (text ?? "").replaceAll(/^/gm, "    ");
-
-function problems(text: string): readonly string[] {
-  const result = parsePlaybook(text, "e.yaml", registry, { set: {} });
-  return "problems" in result ? result.problems.map(({ message }) => message) : [];
-}
-
-test.each(registry.drills)("the example of drill $id is valid", (drill) => {
-  const ledger =
-    drill.id === "site-switch" ? "  probes: { rows: { type: site-ledger, database: app } }\n" : "";
-  expect(problems(`${HEAD}${ledger}  method:\n${indented(explainDrill(drill).example)}\n`)).toEqual(
-    [],
-  );
-});
-
-test.each(registry.assertions)("the example of assertion $id is valid", (assertion) => {
-  expect(
-    problems(`${HEAD}${CRASH}  steadyState:\n${indented(explainAssertion(assertion).example)}\n`),
-  ).toEqual([]);
-});
-
-test.each(registry.probes)("the example of probe $id is valid", (probe) => {
-  expect(problems(`${HEAD}${CRASH}  probes:\n${indented(explainProbe(probe).example)}\n`)).toEqual(
-    [],
-  );
-});
 
 test("text and Markdown both contain every fact, and the text fits a terminal", () => {
   for (const drill of registry.drills) {

@@ -30,7 +30,11 @@ export const databaseFields = {
     .max(65_535)
     .optional()
     .describe("Defaults to 5432 for PostgreSQL and 3306 for MySQL."),
-  database: z.string().min(1).describe("Name of the database."),
+  database: z
+    .string()
+    .min(1)
+    .meta({ examples: ["shop"] })
+    .describe("Name of the database."),
   user: z.string().min(1).optional().describe("Defaults to the Secret's username or user key."),
   passwordVariable: z
     .string()

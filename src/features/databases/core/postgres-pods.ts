@@ -9,10 +9,15 @@ import { isProbingPod } from "../../../core/records/customers.ts";
 import type { Text } from "../../../text/say.ts";
 
 export const databasePods = {
-  namespace: z.string().min(1).describe("The database's namespace."),
+  namespace: z
+    .string()
+    .min(1)
+    .meta({ examples: ["shop"] })
+    .describe("The database's namespace."),
   selector: z
     .string()
     .min(1)
+    .meta({ examples: ["cnpg.io/cluster=db,cnpg.io/podRole=instance"] })
     .describe("Label selector that picks the primary and its replicas, and no other pod."),
   container: z
     .string()

@@ -29,6 +29,7 @@ const fields = z.strictObject({
   use: z
     .enum(Object.keys(METRIC_RULES) as [MetricRuleName, ...MetricRuleName[]])
     .optional()
+    .meta({ examples: ["etcd-wal-fsync"] })
     .describe(
       `A preset check. Any other field that you set overrides the preset's value. ${describePresets()}.`,
     ),

@@ -65,10 +65,14 @@ export const mysqlLedger: ProbeKind = sqlLedger("mysql-ledger", "MySQL or MariaD
 const argv = z.array(z.string()).min(1);
 export const commandLedgerParams = z
   .strictObject({
-    write: argv.describe(
-      "A program that stores the number passed as its last argument. Exit code 0 acknowledges the write.",
-    ),
-    list: argv.describe("A program that prints the stored numbers, one per line."),
+    write: argv
+      .meta({ examples: [["./store-number.sh"]] })
+      .describe(
+        "A program that stores the number passed as its last argument. Exit code 0 acknowledges the write.",
+      ),
+    list: argv
+      .meta({ examples: [["./list-numbers.sh"]] })
+      .describe("A program that prints the stored numbers, one per line."),
     clean: argv.optional().describe("Program that removes them afterwards."),
     ordered: z
       .boolean()

@@ -20,15 +20,21 @@ export const siteFence = defineDrill({
   needs: ["command"],
   blastRadius: "none",
   params: z.strictObject({
-    argv: argv().describe(
-      "The program that fences the site. kubectl talks to that site, even while it is cut off.",
-    ),
-    check: argv().describe(
-      "A read-only program that exits with 0 once the fence is in effect and would survive a restart.",
-    ),
-    lift: argv().describe(
-      "The command that lets the site write again. Firedrill only prints it for you to run, so include the site's kubectl context.",
-    ),
+    argv: argv()
+      .meta({ examples: [["./fence"]] })
+      .describe(
+        "The program that fences the site. kubectl talks to that site, even while it is cut off.",
+      ),
+    check: argv()
+      .meta({ examples: [["./is-fenced"]] })
+      .describe(
+        "A read-only program that exits with 0 once the fence is in effect and would survive a restart.",
+      ),
+    lift: argv()
+      .meta({ examples: [["./unfence"]] })
+      .describe(
+        "The command that lets the site write again. Firedrill only prints it for you to run, so include the site's kubectl context.",
+      ),
     timeout: duration().prefault("2m").describe("How long the fence's program may take."),
   }),
   siteEffect: ({ check, lift }) => ({ fence: { check, lift } }),

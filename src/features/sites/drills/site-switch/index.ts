@@ -24,6 +24,7 @@ export const siteSwitch = defineDrill({
   params: z.strictObject({
     argv: argv()
       .optional()
+      .meta({ examples: [["./promote"]] })
       .describe(
         "The program to run. Its kubeconfig has a context for each site, but a lost site's context doesn't work. If omitted, the step only waits.",
       ),
