@@ -6,6 +6,7 @@ import type { SavedProofResult } from "../prove/result.ts";
 import { CLAIMS, type Claim } from "./trust-promises.ts";
 
 interface Proof extends SavedProofResult {
+  /** Empty for a promise's only result. */
   readonly cluster: string;
   /** From the repository's root. */
   readonly path: string;
@@ -16,29 +17,17 @@ export function trustPage(): string {
 
 # Firedrill's promises, measured
 
-This page shows how we test each of Firedrill's promises, and the latest result. Goals that were missed are marked as missed. For bugs in earlier releases, see [which old passes to repeat](../reference/old-passes.md).
+This table has each of Firedrill's promises, with its latest result, how we test it, and what the test doesn't show. Each result links to its record, which has the exact command, the machine and every figure.
 
-| promise | result | goal | version |
+A *twin* is a copy of a healthy system with one weakness added. A *starved* machine has too little CPU for the drill. An *unseen* case is one that Firedrill was not developed against. An AI model graded the results on unseen cases, so those scores are model-labelled, and they count only first attempts.
+
+| promise | result | method | limits |
 |---|---|---|---|
-${CLAIMS.map(summaryRow).join("\n")}
-| [Speed](#speed) | ${summarizeGoals(readResults())} | | |
+${[...CLAIMS.map(claimRow), speedRow()].join("\n")}
 
-A *twin* is a copy of a healthy system with one weakness added. A *starved* machine has too little CPU for the drill.
-A *blind trial* tests Firedrill on cases that it was not developed against. An AI model graded the blind trials, so their scores are model-labelled.
-
-To repeat a test, run its command in a checkout, with \`etcd\` and \`etcdctl\` on PATH. Tests that fill a disk need root. [CONTRIBUTING.md](../../CONTRIBUTING.md) says what other clusters need.
-Each result links to its details.
-
-${CLAIMS.map(section).join("\n\n")}
-
-## Speed
-
-[The benchmarks](../../bench/results/latest.md) list the goals for speed and their results. The count in the table above leaves out goals that were missed and then dropped, such as those for the runner's CPU use and for \`check\` on large clusters. The benchmarks still show those measurements.
+To repeat a test, run its command in a checkout, with \`etcd\` and \`etcdctl\` on PATH. Tests that fill a disk need root. [CONTRIBUTING.md](../../CONTRIBUTING.md#proofs) says what other clusters need.
 `;
 }
-
-const TIME_UP = "not run, because the time was up";
-const AFTER_FIRST_SENTENCE = /(?:\n|\. [A-Z"]).*/s;
 
 function readProofs({ results }: Claim): readonly Proof[] {
   return Object.entries(results).map(([cluster, name]) =>
@@ -56,64 +45,31 @@ function tableRow(cells: readonly string[]): string {
   return `| ${escaped.join(" | ")} |`;
 }
 
-function summaryRow(claim: Claim): string {
+function claimRow(claim: Claim): string {
   const proofs = readProofs(claim);
   const figures = proofs.flatMap((proof) => proof.figures);
   const result = claim.summarize?.(figures) ?? figures[0] ?? "";
   const isMissed =
     proofs.some(({ failures }) => failures.length > 0) || claim.isMissed?.(figures) === true;
-  const met = claim.caveat === undefined ? "met" : `met; ${claim.caveat}`;
-  const anchor = claim.title.toLowerCase().replaceAll(/[,']/g, "").replaceAll(" ", "-");
+  const met = claim.caveat === undefined ? "Met" : `Met, but ${claim.caveat}`;
+  const records = proofs.map(linkToRecord).join(", ");
   return tableRow([
-    `[${claim.title}](#${anchor})`,
-    result,
-    isMissed ? "**missed**" : met,
-    [...new Set(proofs.map(({ version }) => version))].join(", "),
+    `**${claim.title}**`,
+    `${isMissed ? "**Missed**" : met}: ${result}. Measured with ${records}.`,
+    claim.method.join(" "),
+    claim.limits.join(" "),
   ]);
 }
 
-function section(claim: Claim): string {
-  const proofs = readProofs(claim);
-  const results =
-    proofs.length === 1
-      ? proofs.map((proof) => proofList(claim, proof))
-      : [proofsTable(claim, proofs)];
-  const limits = claim.limits.map((limit) => `- ${limit}`).join("\n");
-  return [`## ${claim.title}`, ...claim.how, ...results, "**Limits**", limits].join("\n\n");
+function linkToRecord({ cluster, version, path }: Proof): string {
+  return `[${cluster === "" ? version : `${version} (${cluster})`}](../../${path})`;
 }
 
-function resultLines({ details, wording }: Claim, { figures, failures }: Proof): readonly string[] {
-  const reword = (line: string): string => wording?.[line] ?? line;
-  const unrun = figures.filter((figure) => figure.startsWith(TIME_UP));
-  return [
-    ...figures
-      .filter((figure) => !unrun.includes(figure))
-      .map(reword)
-      .map((figure) => (details === undefined ? figure : figure.replaceAll(details, ""))),
-    ...(unrun.length === 0 ? [] : [`${unrun.length} more were ${TIME_UP}`]),
-    ...failures.map(
-      (failure) => `**Missed:** ${reword(failure).replace(AFTER_FIRST_SENTENCE, "")}`,
-    ),
-  ];
-}
-
-function linkToFile({ version, day, path }: Proof): string {
-  return `[${version}, ${day}](../../${path})`;
-}
-
-function proofList(claim: Claim, proof: Proof): string {
-  const lines = resultLines(claim, proof).map((line) => `- ${line}`);
-  return [`\`${proof.command}\` (${linkToFile(proof)}):`, "", ...lines].join("\n");
-}
-
-function proofsTable(claim: Claim, proofs: readonly Proof[]): string {
-  const rows = proofs.map((proof) =>
-    tableRow([
-      proof.cluster,
-      resultLines(claim, proof).join("; "),
-      `\`${proof.command}\``,
-      linkToFile(proof),
-    ]),
-  );
-  return ["| on | result | command | recorded |", "|---|---|---|---|", ...rows].join("\n");
+function speedRow(): string {
+  return tableRow([
+    "**Speed**",
+    `Goals: ${summarizeGoals(readResults())}.`,
+    "[The benchmarks](../../bench/results/latest.md) list the goals for speed and their results.",
+    "The count leaves out goals that were missed and then dropped, such as those for the runner's CPU use and for `check` on large clusters. The benchmarks still show those measurements.",
+  ]);
 }
