@@ -192,7 +192,6 @@ export const NAVIGATION: Navigation = {
       "docs/reference/history.md",
       "docs/reference/controls.md",
       "docs/reference/clauses.md",
-      "docs/reference/old-passes.md",
     ),
     Drills: {
       "All drills": "docs/reference/drills.md",
