@@ -83,9 +83,6 @@ export const NAVIGATION: Navigation = {
       "docs/guides/velero.md",
       "docs/guides/backup-storage.md",
       "docs/guides/rebuild.md",
-      "docs/guides/rebuild-runbook.md",
-      "docs/guides/rebuild-spare-machines.md",
-      "docs/guides/gitops-rebuild.md",
     ),
     "Test a failover": titled(
       "docs/guides/data.md",
@@ -182,7 +179,6 @@ export const NAVIGATION: Navigation = {
       "docs/reference/database-backups.md",
       "docs/reference/velero.md",
       "docs/reference/rebuild.md",
-      "docs/reference/namespace-deletion.md",
       "docs/reference/database-writes.md",
       "docs/reference/sites.md",
     ),

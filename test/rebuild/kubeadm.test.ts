@@ -186,7 +186,7 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
   });
 
   test("its written runbook passes on new nodes", async () => {
-    await createReader(cli).runLine("docs/guides/rebuild-runbook.md", "--runbook", {
+    await createReader(cli).runLine("docs/guides/rebuild.md", "--runbook", {
       values: { "/var/backups/etcd": snapshot },
     });
     expect(cli.record().runbooks).toMatchObject([{ result: "repaired" }]);
