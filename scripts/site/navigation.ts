@@ -81,7 +81,6 @@ export const NAVIGATION: Navigation = {
       "docs/guides/etcd-backups.md",
       "docs/guides/database-backups.md",
       "docs/guides/velero.md",
-      "docs/guides/backup-storage.md",
       "docs/guides/rebuild.md",
     ),
     "Test a failover": titled(
@@ -175,9 +174,6 @@ export const NAVIGATION: Navigation = {
     ),
     "Backups and data": titled(
       "docs/reference/backups.md",
-      "docs/reference/etcd-backups.md",
-      "docs/reference/database-backups.md",
-      "docs/reference/velero.md",
       "docs/reference/rebuild.md",
       "docs/reference/database-writes.md",
       "docs/reference/sites.md",

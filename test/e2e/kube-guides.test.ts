@@ -180,7 +180,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(
       "age-keygen -o ~/backup.key; age -e -i ~/backup.key -o sealed/etcd.db.age plain/etcd.db",
     );
-    await desk.runLine("docs/guides/backup-storage.md", "--fetch 'age", {
+    await desk.runLine("docs/guides/backups.md", "--fetch 'age", {
       values: { "/var/backups/etcd": "sealed" },
     });
     expect(answer("whole")).toBe("yes");

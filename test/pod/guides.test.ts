@@ -125,7 +125,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
       "--for=jsonpath={.status.phase}=Bound",
       "--timeout=120s",
     );
-    await reader.runBlock("docs/guides/backup-storage.md", "pvc://");
+    await reader.runBlock("docs/guides/backups.md", "pvc://");
     expect(cli.record().steps[0]?.effect?.backup?.source).toBe(
       "pvc://backups/etcd/daily/backup.db",
     );

@@ -20,7 +20,7 @@ const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
     "docs/guides/cloud-identity.md: az aks get-credentials",
     "docs/guides/cloud-identity.md: gcloud projects add-iam-policy-binding",
     "docs/guides/cloud-identity.md: gcloud container clusters get-credentials",
-    "docs/guides/backup-storage.md: firedrill rehearse-backup --fetch 'gcloud",
+    "docs/guides/backups.md: firedrill rehearse-backup --fetch 'gcloud",
   ],
   "needs a release; .ci/full release runs it in a container": ["docs/start/install.md: sha256sum"],
   "scripts/record-samples.ts runs it, for the picture below it": [
