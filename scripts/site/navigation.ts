@@ -98,16 +98,13 @@ export const NAVIGATION: Navigation = {
     ),
     "Automate drills": titled(
       "docs/guides/fleet.md",
-      "docs/guides/fleet-production.md",
       "docs/guides/reports-in-a-bucket.md",
       "docs/guides/overdue-drills.md",
-      "docs/guides/serve-reports.md",
     ),
     "Results and evidence": titled(
       "docs/guides/results.md",
       "docs/guides/junit.md",
       "docs/guides/history.md",
-      "docs/guides/drill-metrics.md",
       "docs/guides/chinese-reports.md",
       "docs/guides/audit-evidence.md",
       "docs/verify.md",

@@ -227,7 +227,7 @@ describe("the guides", needs(missing), () => {
     };
     desk.cli.file("suite.yaml", JSON.stringify({ ...suite, spec: { playbooks: ["dns.yaml"] } }));
     const tomorrow = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10);
-    await desk.runBlock("docs/guides/fleet-production.md", "firedrill approve", {
+    await desk.runBlock("docs/guides/fleet.md", "firedrill approve", {
       values: { "2027-01-11": tomorrow },
     });
     expect(desk.read("approvals/shop.approval.json")).toContain(`${tomorrow}T14:00`);

@@ -13,7 +13,7 @@ test("the guide's command serves a bucket until it is stopped", async () => {
   const reader = createReader(cli, store.env);
   // Bash replaces itself with a single command, so its pid is the server's.
   const env = { BASH_ENV: cli.file("save-pid.sh", "echo $$ > pid\nexec > printed\n") };
-  const ended = reader.runLine("docs/guides/serve-reports.md", "report serve", {
+  const ended = reader.runLine("docs/guides/reports-in-a-bucket.md", "report serve", {
     values: { "8080": url.port },
     env,
   });
