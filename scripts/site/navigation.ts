@@ -43,7 +43,6 @@ export const NAVIGATION: Navigation = {
       "docs/guides/check-metrics.md",
       "docs/guides/measure-change.md",
       "docs/guides/runbooks.md",
-      "docs/guides/runbooks-in-ci.md",
       "docs/guides/disks.md",
       "docs/guides/disk-margin.md",
     ),
@@ -92,9 +91,7 @@ export const NAVIGATION: Navigation = {
     ),
     "Find weak spots without a fault": titled(
       "docs/guides/readiness.md",
-      "docs/guides/check-in-ci.md",
       "docs/guides/predict-node-loss.md",
-      "docs/guides/test-a-prediction.md",
     ),
     "Automate drills": titled(
       "docs/guides/fleet.md",

@@ -68,7 +68,7 @@ describe("the guides", needs(missing), () => {
       desk.runLine("docs/guides/readiness.md", "firedrill check", { code: 1 }),
       desk.runLine("docs/guides/readiness.md", "check --target cluster:prod", { code: 1 }),
       desk.runLine("docs/guides/readiness.md", "local:lab", ofLab),
-      desk.runLine("docs/guides/check-in-ci.md", "--write-baseline", { code: 1 }),
+      desk.runLine("docs/guides/readiness.md", "--write-baseline", { code: 1 }),
     ]);
     for (const [index, rule] of [
       "backup-age",
@@ -77,7 +77,7 @@ describe("the guides", needs(missing), () => {
       "backup-age",
     ].entries())
       expect(outputs[index]).toContain(rule);
-    await desk.runBlock("docs/guides/check-in-ci.md", "rbac --check");
+    await desk.runBlock("docs/guides/readiness.md", "rbac --check");
     await desk.shell(`kubectl config set-credentials checker --token "$(kubectl -n firedrill create token checker)"
       kubectl config set-context prod --user checker`);
     // These findings depend on the machine's speed.
@@ -85,14 +85,14 @@ describe("the guides", needs(missing), () => {
       (rule) => `  - { finding: ${rule}*, until: 2999-01-01, by: test, why: test }\n`,
     );
     desk.cli.file("accepted.yaml", desk.read("accepted.yaml") + speeds.join(""));
-    await desk.runBlock("docs/guides/check-in-ci.md", "--sarif");
+    await desk.runBlock("docs/guides/readiness.md", "--sarif");
     for (const name of ["accepted.yaml", "check.html", "check.sarif", "check.xml"])
       expect(desk.read(name), name).toContain("backup-age");
   });
 
   test("a drill confirms the prediction in its plan, and the printed role is enough to predict", async () => {
     await using desk = openDesk("prod");
-    const drill = await desk.runBlock("docs/guides/test-a-prediction.md", "plan --predict", {
+    const drill = await desk.runBlock("docs/guides/predict-node-loss.md", "plan --predict", {
       env: { FIREDRILL_HOME: lab.cli.home },
       values: { "kind:lab": "local:lab" },
     });

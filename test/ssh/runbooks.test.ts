@@ -88,7 +88,7 @@ describe(
     };
 
     test("replace-member passes, as the guide runs it", async () => {
-      await createReader(lab.cli).runLine("docs/guides/runbooks-in-ci.md", "--set by=firedrill", {
+      await createReader(lab.cli).runLine("docs/guides/runbooks.md", "--set by=firedrill", {
         values: { "cluster:scratch": lab.target },
       });
       expectRepaired();
