@@ -35,16 +35,11 @@ export const NAVIGATION: Navigation = {
     ),
     "Write a drill": titled(
       "docs/guides/playbooks.md",
-      "docs/guides/fault-duration.md",
-      "docs/guides/accept-outage.md",
       "docs/guides/customers.md",
-      "docs/guides/k6.md",
       "docs/guides/test-alerts.md",
-      "docs/guides/check-metrics.md",
       "docs/guides/measure-change.md",
       "docs/guides/runbooks.md",
       "docs/guides/disks.md",
-      "docs/guides/disk-margin.md",
     ),
     "Connect a cluster": titled(
       "docs/guides/real-clusters.md",

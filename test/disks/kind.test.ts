@@ -106,7 +106,7 @@ describe("disks on kind", needs(whyNot), () => {
 
   test("the latency rises, and each dose is judged", async () => {
     const output = await createReader(cli).runLine(
-      "docs/guides/disk-margin.md",
+      "docs/guides/disks.md",
       "disks/disk-margin",
       {
         values,
