@@ -79,10 +79,7 @@ export const NAVIGATION: Navigation = {
     ),
     "Test a failover": titled(
       "docs/guides/data.md",
-      "docs/guides/any-data-store.md",
-      "docs/guides/standalone-database.md",
       "docs/guides/second-site.md",
-      "docs/guides/unfinished-switch.md",
     ),
     "Find weak spots without a fault": titled(
       "docs/guides/readiness.md",

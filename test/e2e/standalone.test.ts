@@ -106,7 +106,7 @@ describe("with PostgreSQL", needs(whyNoPostgres), () => {
     await using cli = tempCli();
     cli.file("database-failover.yaml", withDataLedger());
     await createReader(cli, withoutEtcd(cli).options.env).runBlock(
-      "docs/guides/standalone-database.md",
+      "docs/guides/data.md",
       "--standalone",
     );
     expect(cli.record()).toMatchObject({
