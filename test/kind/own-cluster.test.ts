@@ -82,7 +82,7 @@ describe(
       ["true", 3, /changed no pod\s+template/],
     ])("a deploy command that runs %s exits with %i", async (line, code, result) => {
       await reader.shell(`printf '#!/bin/sh\\n${line}\\n' > deploy.sh && chmod +x deploy.sh`);
-      const plan = await reader.runLine("docs/guides/deploy-downtime.md", "own-cluster/deploy");
+      const plan = await reader.runLine("docs/guides/own-cluster.md", "own-cluster/deploy");
       const next = /^Next: ([^]+)/m.exec(plan)?.[1] ?? "";
       expect(await reader.shell(next, { code })).toMatch(result);
     });
