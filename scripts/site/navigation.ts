@@ -44,9 +44,7 @@ export const NAVIGATION: Navigation = {
     "Connect a cluster": titled(
       "docs/guides/real-clusters.md",
       "docs/guides/managed.md",
-      "docs/guides/k3s.md",
       "docs/guides/nodes-without-ssh.md",
-      "docs/guides/cloud-identity.md",
       "docs/guides/rbac.md",
     ),
     "Drill staging and production": titled(
@@ -89,7 +87,6 @@ export const NAVIGATION: Navigation = {
     "Results and evidence": titled(
       "docs/guides/results.md",
       "docs/guides/history.md",
-      "docs/guides/chinese-reports.md",
       "docs/guides/audit-evidence.md",
       "docs/verify.md",
       "docs/explanation/measuring.md",
@@ -126,14 +123,11 @@ export const NAVIGATION: Navigation = {
     Clusters: titled(
       "docs/reference/targets.md",
       "docs/reference/profiles.md",
-      "docs/reference/node-access.md",
       "docs/reference/managed-clusters.md",
       "docs/reference/guards.md",
       "docs/reference/auto-undo.md",
       "docs/reference/approvals.md",
-      "docs/reference/notifications.md",
       "docs/reference/exercises.md",
-      "docs/reference/live-page.md",
       "docs/reference/readiness.md",
       "docs/reference/checks.md",
       "docs/reference/predictions.md",

@@ -136,14 +136,14 @@ describe("the guides", needs(missing), () => {
     const engine = { "NAMESPACE/NAME": "front/web" };
     const expectGranted = (who: string) =>
       vi.waitFor(() => desk.shell(`kubectl auth can-i patch deployment/web -n front ${who}`), WAIT);
-    await desk.runLine("docs/guides/cloud-identity.md", "--group firedrill", { values: engine });
+    await desk.runLine("docs/guides/managed.md", "--group firedrill", { values: engine });
     await expectGranted("--as ada --as-group firedrill");
-    await desk.runLine("docs/guides/cloud-identity.md", "--user EMAIL", {
+    await desk.runLine("docs/guides/managed.md", "--user EMAIL", {
       values: { ...engine, EMAIL: "ada@example.com" },
     });
     await expectGranted("--as ada@example.com");
     const group = "0d0a6c9e-5f2c-481b-9e00-7f3a9c000000";
-    await desk.runLine("docs/guides/cloud-identity.md", "--group GROUP_OBJECT_ID", {
+    await desk.runLine("docs/guides/managed.md", "--group GROUP_OBJECT_ID", {
       values: { ...engine, GROUP_OBJECT_ID: group },
     });
     await expectGranted(`--as ada --as-group ${group}`);

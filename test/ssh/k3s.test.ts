@@ -108,7 +108,7 @@ describe(
       const reader = createReader(cli);
       reader.useCluster(k3s.kubeconfig, "edge");
       reader.useSshConfig(k3s.sshConfig);
-      await reader.runBlock("docs/guides/k3s.md", "target add edge");
+      await reader.runBlock("docs/guides/real-clusters.md", "target add edge");
       expect(cli.record().steps).toContainEqual(expect.objectContaining({ drill: "server-lost" }));
       expect(cli.record()).toMatchObject({ outcome: "passed", residue: [] });
     });

@@ -14,12 +14,12 @@ import {
 /** By the start of "PAGE: COMMAND". Each entry excuses exactly one command. */
 const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
   "needs an account at a cloud provider": [
-    "docs/guides/cloud-identity.md: aws eks create-access-entry",
-    "docs/guides/cloud-identity.md: aws eks update-kubeconfig",
-    "docs/guides/cloud-identity.md: az role assignment create",
-    "docs/guides/cloud-identity.md: az aks get-credentials",
-    "docs/guides/cloud-identity.md: gcloud projects add-iam-policy-binding",
-    "docs/guides/cloud-identity.md: gcloud container clusters get-credentials",
+    "docs/guides/managed.md: aws eks create-access-entry",
+    "docs/guides/managed.md: aws eks update-kubeconfig",
+    "docs/guides/managed.md: az role assignment create",
+    "docs/guides/managed.md: az aks get-credentials",
+    "docs/guides/managed.md: gcloud projects add-iam-policy-binding",
+    "docs/guides/managed.md: gcloud container clusters get-credentials",
     "docs/guides/backups.md: firedrill rehearse-backup --fetch 'gcloud",
   ],
   "needs a release; .ci/full release runs it in a container": ["docs/start/install.md: sha256sum"],
