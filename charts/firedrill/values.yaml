@@ -101,7 +101,7 @@ alarms:
   # How old the metrics may be.
   staleAfterMinutes: 120
 
-# The reports as a Service, for your login proxy: see docs/guides/reports-in-a-bucket.md#share-reports-in-a-browser. It has no login of its own.
+# The reports as a Service, for your login proxy: see docs/guides/reports-in-a-bucket.md. It has no login of its own.
 serve:
   enabled: false
   # The host names that the proxy sends, such as drills.example.org.

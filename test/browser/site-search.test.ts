@@ -70,7 +70,7 @@ inChromium((tab) => {
   });
 
   test("a guide's box leads to the answer on a phone, and asks no other host", async () => {
-    await using opened = await tab.open(`${site}guides/k6.html`, PHONE);
+    await using opened = await tab.open(`${site}guides/customers.html`, PHONE);
     const { page, requests, said } = opened;
     await page.getByRole("searchbox").fill("Slack");
     await page.keyboard.press("Enter");
