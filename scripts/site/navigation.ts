@@ -71,10 +71,7 @@ export const NAVIGATION: Navigation = {
       "docs/guides/velero.md",
       "docs/guides/rebuild.md",
     ),
-    "Test a failover": titled(
-      "docs/guides/data.md",
-      "docs/guides/second-site.md",
-    ),
+    "Test a failover": titled("docs/guides/data.md", "docs/guides/second-site.md"),
     "Find weak spots without a fault": titled(
       "docs/guides/readiness.md",
       "docs/guides/predict-node-loss.md",

@@ -105,13 +105,9 @@ describe("disks on kind", needs(whyNot), () => {
   });
 
   test("the latency rises, and each dose is judged", async () => {
-    const output = await createReader(cli).runLine(
-      "docs/guides/disks.md",
-      "disks/disk-margin",
-      {
-        values,
-      },
-    );
+    const output = await createReader(cli).runLine("docs/guides/disks.md", "disks/disk-margin", {
+      values,
+    });
     expect(
       cli
         .record()
