@@ -68,7 +68,7 @@ describe("the guides", needs(missing), () => {
       desk.runLine("docs/guides/readiness.md", "firedrill check", { code: 1 }),
       desk.runLine("docs/guides/readiness.md", "check --target cluster:prod", { code: 1 }),
       desk.runLine("docs/guides/readiness.md", "local:lab", ofLab),
-      desk.runLine("docs/guides/check-in-ci.md", "--write-baseline", { code: 1 }),
+      desk.runLine("docs/guides/readiness.md", "--write-baseline", { code: 1 }),
     ]);
     for (const [index, rule] of [
       "backup-age",
@@ -77,7 +77,7 @@ describe("the guides", needs(missing), () => {
       "backup-age",
     ].entries())
       expect(outputs[index]).toContain(rule);
-    await desk.runBlock("docs/guides/check-in-ci.md", "rbac --check");
+    await desk.runBlock("docs/guides/readiness.md", "rbac --check");
     await desk.shell(`kubectl config set-credentials checker --token "$(kubectl -n firedrill create token checker)"
       kubectl config set-context prod --user checker`);
     // These findings depend on the machine's speed.
@@ -85,14 +85,14 @@ describe("the guides", needs(missing), () => {
       (rule) => `  - { finding: ${rule}*, until: 2999-01-01, by: test, why: test }\n`,
     );
     desk.cli.file("accepted.yaml", desk.read("accepted.yaml") + speeds.join(""));
-    await desk.runBlock("docs/guides/check-in-ci.md", "--sarif");
+    await desk.runBlock("docs/guides/readiness.md", "--sarif");
     for (const name of ["accepted.yaml", "check.html", "check.sarif", "check.xml"])
       expect(desk.read(name), name).toContain("backup-age");
   });
 
   test("a drill confirms the prediction in its plan, and the printed role is enough to predict", async () => {
     await using desk = openDesk("prod");
-    const drill = await desk.runBlock("docs/guides/test-a-prediction.md", "plan --predict", {
+    const drill = await desk.runBlock("docs/guides/predict-node-loss.md", "plan --predict", {
       env: { FIREDRILL_HOME: lab.cli.home },
       values: { "kind:lab": "local:lab" },
     });
@@ -136,14 +136,14 @@ describe("the guides", needs(missing), () => {
     const engine = { "NAMESPACE/NAME": "front/web" };
     const expectGranted = (who: string) =>
       vi.waitFor(() => desk.shell(`kubectl auth can-i patch deployment/web -n front ${who}`), WAIT);
-    await desk.runLine("docs/guides/cloud-identity.md", "--group firedrill", { values: engine });
+    await desk.runLine("docs/guides/managed.md", "--group firedrill", { values: engine });
     await expectGranted("--as ada --as-group firedrill");
-    await desk.runLine("docs/guides/cloud-identity.md", "--user EMAIL", {
+    await desk.runLine("docs/guides/managed.md", "--user EMAIL", {
       values: { ...engine, EMAIL: "ada@example.com" },
     });
     await expectGranted("--as ada@example.com");
     const group = "0d0a6c9e-5f2c-481b-9e00-7f3a9c000000";
-    await desk.runLine("docs/guides/cloud-identity.md", "--group GROUP_OBJECT_ID", {
+    await desk.runLine("docs/guides/managed.md", "--group GROUP_OBJECT_ID", {
       values: { ...engine, GROUP_OBJECT_ID: group },
     });
     await expectGranted(`--as ada --as-group ${group}`);
@@ -180,7 +180,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(
       "age-keygen -o ~/backup.key; age -e -i ~/backup.key -o sealed/etcd.db.age plain/etcd.db",
     );
-    await desk.runLine("docs/guides/backup-storage.md", "--fetch 'age", {
+    await desk.runLine("docs/guides/backups.md", "--fetch 'age", {
       values: { "/var/backups/etcd": "sealed" },
     });
     expect(answer("whole")).toBe("yes");
@@ -227,7 +227,7 @@ describe("the guides", needs(missing), () => {
     };
     desk.cli.file("suite.yaml", JSON.stringify({ ...suite, spec: { playbooks: ["dns.yaml"] } }));
     const tomorrow = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10);
-    await desk.runBlock("docs/guides/fleet-production.md", "firedrill approve", {
+    await desk.runBlock("docs/guides/fleet.md", "firedrill approve", {
       values: { "2027-01-11": tomorrow },
     });
     expect(desk.read("approvals/shop.approval.json")).toContain(`${tomorrow}T14:00`);
