@@ -185,7 +185,7 @@ export function findDoubt(
   const doubt = say`another version of Firedrill wrote ${abbreviateList(names)}, and no checked signature rules out an edit`;
   return isSigned
     ? say`${doubt}; delete these files from a copy of the folder, and verify the copy`
-    : say`${doubt}; verify with that version or the signer's --key, or regenerate the reports with: firedrill report render`;
+    : say`${doubt}; verify with that version or the signer's --key`;
 }
 
 /** Describes the first difference and counts the rest; null if there are none. */

@@ -36,7 +36,7 @@ const JOURNALED: ReadonlySet<string> = new Set<keyof RunRecord>([
   "notes",
 ]);
 
-const LEFT_OUT = say`this redacted copy has the figures of the result, but not its sentences.`;
+const LEFT_OUT = say`this redacted copy has the figures of the result, but not its explanations or caveats.`;
 
 /**
  * A stored sentence can't be redacted, because its words and values look alike. So the redacted
