@@ -1,8 +1,10 @@
 // One complete experiment: start three members, kill the leader for 3 s, wait for writes to
 // recover, restart it, check health, and tear down. The demo is timed here too.
+
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { type Cli, tempCli } from "../test/e2e/support/cli.ts";
+import { withoutDefaults } from "../test/support/without-defaults.ts";
 import { compare, type Group, measure, type Point } from "./compare.ts";
 
 const HOLD_MS = 3000;
@@ -10,7 +12,7 @@ const DEMO_MS = 20_000;
 const script = fileURLToPath(new URL("member-crash.sh", import.meta.url));
 const bin = fileURLToPath(new URL("../bin/firedrill.js", import.meta.url));
 
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: crash, title: The leader crashes }
 spec:
@@ -19,7 +21,7 @@ spec:
   steadyState: [{ etcd-healthy: {}, within: 10s }]
   method: [{ name: Crash, drill: etcd-member-crash, with: { member: leader }, hold: ${HOLD_MS}ms }]
   after: { recoveredFor: 500ms, soak: 0s }
-`;
+`);
 
 const has = (program: string): boolean => spawnSync(program, ["--help"]).error === undefined;
 

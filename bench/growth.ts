@@ -1,4 +1,5 @@
 // Compares the same work at ten times its usual size. A ratio above 10 means superlinear growth.
+
 import { foldRun } from "../src/measure/fold/fold.ts";
 import { printRecord } from "../src/measure/fold/print-record.ts";
 import { renderHtml } from "../src/report/run/document.ts";
@@ -6,6 +7,7 @@ import { monoMs } from "../src/util/clock.ts";
 import { tempCli } from "../test/e2e/support/cli.ts";
 import { checkReady, pod, type ReadyCluster, readyCluster } from "../test/support/ready-cluster.ts";
 import { crashRun, heldRequests, row } from "../test/support/synthetic-run.ts";
+import { withoutDefaults } from "../test/support/without-defaults.ts";
 import { compare, type Group, type Result } from "./compare.ts";
 
 const PODS_PER_WORKLOAD = 10;
@@ -77,11 +79,11 @@ function makePlaybook(steps: number): string {
     { length: steps },
     (_, index) => `{ name: s${index}, drill: etcd-compact }`,
   );
-  return `apiVersion: firedrill.dev/v1
+  return withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: steps, title: Many steps }
 spec: { baseline: 200ms, after: { recoveredFor: 500ms, soak: 0s }, method: [${method.join(", ")}] }
-`;
+`);
 }
 
 export const growthGroup: Group = {

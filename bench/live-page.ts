@@ -1,12 +1,14 @@
 // The live page in ten tabs: the time from a journal's event to the slowest tab, and the samples
 // lost compared with a run without --web.
+
 import { findChromium, openChromium } from "../test/browser/support/chromium.ts";
 import { readRunEvents, tempCli } from "../test/e2e/support/cli.ts";
 import { readLinks } from "../test/e2e/support/live-page.ts";
+import { withoutDefaults } from "../test/support/without-defaults.ts";
 import { compare, type Group, type Point, percentile } from "./compare.ts";
 
 const PAGES = 10;
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: crash, title: The leader crashes }
 spec:
@@ -14,7 +16,7 @@ spec:
   probes: { etcd-write: { type: etcd-write, every: 20ms, deadline: 1s } }
   method: [{ name: Crash, drill: etcd-member-crash, hold: 5s }]
   after: { recoveredFor: 1s, soak: 1s }
-`;
+`);
 /** Notes when each line of the page's events first appears. */
 const OBSERVER = `window.seenAt = {};
 new MutationObserver(() => { for (const { id } of document.querySelectorAll("#log [id]")) seenAt[id] ??= Date.now(); })

@@ -1,5 +1,6 @@
 // Measures probing overhead: CPU use of a local cluster and of Firedrill during a hold with one 20
 // ms write probe, against the same cluster when idle.
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -11,6 +12,7 @@ import { errorLine } from "../src/core/errors.ts";
 import { findEtcd } from "../src/system/assets/etcd.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { processArguments } from "../src/util/process-identity.ts";
+import { withoutDefaults } from "../test/support/without-defaults.ts";
 import { type Group, percentile, type Result } from "./compare.ts";
 
 const ROUNDS = 3;
@@ -22,14 +24,14 @@ const HOLD_MS = 10_000;
 const TICK_MS = 10;
 const bin = fileURLToPath(new URL("../bin/firedrill.js", import.meta.url));
 
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: hold, title: Nothing is broken }
 spec:
   probes: { etcd-write: { type: etcd-write, every: 20ms, deadline: 1s } }
   method: [{ name: Watch, hold: ${(SETTLE_MS + HOLD_MS + 4_000) / 1000}s }]
   after: { recoveredFor: 1s, soak: 0s }
-`;
+`);
 
 /** utime + stime of a process with all its threads, ms; 0 when it is gone. */
 function cpuMs(pid: number): number {

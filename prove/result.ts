@@ -1,11 +1,13 @@
 // Shared by all proofs: the seed, and the result file that docs/explanation/trust.md is generated
 // from.
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { parseArgs } from "node:util";
 import { wallNow } from "../src/util/clock.ts";
 import { freshSeed, seededRandom } from "../src/util/random.ts";
 import { version } from "../src/util/version.ts";
+import { withoutDefaults } from "../test/support/without-defaults.ts";
 
 export interface Result {
   readonly figures: readonly string[];
@@ -106,7 +108,7 @@ export async function prove(
 }
 
 export function playbook(name: string, steps: readonly string[], more = ""): string {
-  return `apiVersion: firedrill.dev/v1
+  return withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ${name}, title: ${name} }
 spec:
@@ -114,5 +116,5 @@ spec:
   guards: { allowQuorumLoss: true, allowDataLoss: true, allowApiOutage: true, maxUnavailableMembers: 3 }
   after: { recoveredFor: 1s, soak: 0s }
 ${more}  method:
-${steps.map((step) => `    - ${step}\n`).join("")}`;
+${steps.map((step) => `    - ${step}\n`).join("")}`);
 }

@@ -15,6 +15,7 @@ import { packageFile } from "../src/util/files/package-files.ts";
 import { version } from "../src/util/version.ts";
 import { buildOrdersImages, CHART } from "../test/kind/support/orders-images.ts";
 import { fakeBucket } from "../test/support/fake-bucket.ts";
+import { withoutDefaults } from "../test/support/without-defaults.ts";
 
 /** Journals keep their paths, and test/integration/released/released.test.ts replaces this one. */
 const ROOT = "/srv/drills";
@@ -50,7 +51,7 @@ async function firedrill(command: string, call: Call = {}): Promise<string> {
   return ended.stdout;
 }
 
-/** Installs the package, beside the playbooks that were written for an earlier release. */
+/** Installs the package, beside the playbooks of an earlier archive, moved to v2. */
 async function prepare(): Promise<void> {
   await execa("npm", ["pack", "--pack-destination", ROOT], { cwd: packageFile(".") });
   await extract({ file: join(ROOT, `firedrill-${version()}.tgz`), cwd: ROOT });
@@ -59,6 +60,13 @@ async function prepare(): Promise<void> {
     cwd: ROOT,
     filter: (path) => /^\.\/(playbooks\/|review\.yaml|approved\/[^/]+\.yaml)/.test(path),
   });
+  for (const name of globSync("{playbooks,approved}/*.yaml", { cwd: ROOT })) {
+    const file = join(ROOT, name);
+    const text = readFileSync(file, "utf8").replace("/v1\nkind: Playbook", "/v2\nkind: Playbook");
+    // An approved plan keeps the defaults, because its digest also covers them.
+    const isBare = name.startsWith("playbooks/") && text.includes("kind: Playbook");
+    await writeFile(file, isBare ? withoutDefaults(text) : text);
+  }
   for (const key of ["test-run", "test-reviewer"]) await firedrill(`keys init --out ${key}.key`);
   for (const role of ["approver", "operator"]) {
     const key = join(ROOT, "approved", `test-${role}`);
@@ -70,9 +78,6 @@ async function prepare(): Promise<void> {
 
 async function recordApprovals(): Promise<void> {
   const cwd = join(ROOT, "approved");
-  // A plan's digest also covers what v2 supplies.
-  for (const file of ["failover.yaml", "again.yaml"].map((name) => join(cwd, name)))
-    await writeFile(file, readFileSync(file, "utf8").replace("dev/v1", "dev/v2"));
   for (const [plan, source] of [
     ["plan.json", "failover.yaml"],
     ["exercise.json", "suite.yaml"],

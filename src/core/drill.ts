@@ -159,7 +159,7 @@ export interface Proof extends FromMessage {
   /** What is in the way, which decides the next step if the procedure fails. */
   readonly code?: FailureCode;
   /**
-   * The fault is in, and only the cluster's reaction is missing. In v2, the run fails if that
+   * The fault is in, and only the cluster's reaction is missing. The run fails if that
    * outlasts the RTO.
    */
   readonly awaitsCluster?: true;
@@ -229,7 +229,7 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
    * or of all API servers.
    */
   readonly goal?: FaultGoal | ((params: z.output<P>) => FaultGoal);
-  /** Ids of the standard probes that v2 supplies for it, besides those of etcd and the API. */
+  /** Ids of the standard probes that Firedrill supplies for it, besides those of etcd and the API. */
   readonly watchers?: readonly string[];
   /** What `plan --predict` does to its `nodesDown`, which must stay that way until the undo. */
   readonly nodeFault?: NodeFault;

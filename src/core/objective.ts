@@ -36,7 +36,7 @@ export interface ObjectiveSpec {
    * Ids of the probes to use; empty means every probe that represents clients (etcd-write first).
    */
   readonly probes: readonly string[];
-  /** Name of the step that it applies to; null means every fault, or in v1 the first. */
+  /** Name of the step that it applies to; null means every fault. */
   readonly step: string | null;
   readonly source: string | null;
   /** Left out of the verdict when its probes were skipped. */

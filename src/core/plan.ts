@@ -66,7 +66,7 @@ export interface PlannedStep {
   /** Members, processes and nodes picked when the plan was made. */
   readonly victims: readonly string[];
   readonly holdMs: number;
-  /** Only in v2, or if the step gives it. */
+  /** Absent if the step leaves no fault in place. */
   readonly goal?: FaultGoal;
   /** The undo waits for the service to recover, until this long after the fault began. */
   readonly maxHoldMs?: number;
@@ -154,7 +154,7 @@ export interface Plan {
   /** The machine of each etcd member that has another name. Not part of the digest. */
   readonly memberMachines?: Readonly<Record<string, string>>;
   readonly seed: number;
-  /** The defaults that v2 added to the playbook, or had to leave out. */
+  /** The defaults that Firedrill added to the playbook, or had to leave out. */
   readonly suppliedParts?: readonly SuppliedPart[];
   /** The same in words. Plans up to 0.5 have only these. */
   readonly supplied?: readonly string[];

@@ -161,7 +161,7 @@ export interface KindTargetSpec {
 
 export type TargetSpec = LocalTargetSpec | KindTargetSpec | { readonly type: "standalone" };
 
-/** The watchers that a v2 playbook gets if its target allows them. */
+/** The watchers that a playbook gets if its target allows them. */
 export interface Offered {
   readonly probes: readonly ProbeSpec[];
   readonly steadyState: readonly Expectation[];
@@ -186,10 +186,9 @@ export interface Supplied {
 }
 
 export interface Playbook {
-  /** Only in v2, until the target is known. */
+  /** Present until the target is known. */
   readonly offered?: Offered;
-  /** Only in v2. */
-  readonly supplied?: Supplied;
+  readonly supplied: Supplied;
   readonly accept?: readonly Acceptance[];
   /** From its suite, if it judges workloads. */
   readonly workloads?: ByWorkload<WorkloadSettings>;

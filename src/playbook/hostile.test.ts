@@ -10,7 +10,7 @@ function codes(text: string): readonly string[] {
     : ["ok"];
 }
 
-const GOOD = `apiVersion: firedrill.dev/v1
+const GOOD = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: n, title: t }
 spec:

@@ -4,7 +4,7 @@ import { DEFAULT_CANARIES } from "../core/kube/canary/canaries.ts";
 import { sha256 } from "../util/digest.ts";
 import { parsePlaybook } from "./parse.ts";
 
-const MINIMAL = `apiVersion: firedrill.dev/v1
+const MINIMAL = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: least, title: The least there can be }
 spec:
@@ -13,7 +13,7 @@ spec:
 `;
 
 const FULL = `# every key there is
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: most
@@ -86,6 +86,9 @@ function parseValid(text: string, set: Readonly<Record<string, string>> = {}) {
 }
 
 test("fills in every default of the smallest playbook", () => {
+  const checks = ["etcd-healthy", "etcd-members", "etcd-consistent", "api-ready"].map(
+    (assertion): unknown => expect.objectContaining({ assertion }),
+  );
   expect(parseValid(MINIMAL)).toEqual({
     file: "p.yaml",
     sha256: sha256(MINIMAL),
@@ -120,7 +123,13 @@ test("fills in every default of the smallest playbook", () => {
     method: [
       { kind: "drill", name: "Kill", drill: "crash", with: {}, holdMs: 0, deadlineMs: null },
     ],
-    after: { recoveredForMs: 5000, recoverWithinMs: 120_000, soakMs: 5000, expect: [] },
+    after: { recoveredForMs: 3000, recoverWithinMs: 120_000, soakMs: 3000, expect: [] },
+    offered: {
+      probes: [{ id: "etcd-write", type: "etcd-write", everyMs: 20, deadlineMs: 1000, params: {} }],
+      steadyState: checks,
+      expect: checks,
+    },
+    supplied: { parts: [], unwatched: [] },
   });
 });
 
@@ -290,8 +299,14 @@ test("reads every key", () => {
       recoveredForMs: 3000,
       recoverWithinMs: 60_000,
       soakMs: 0,
-      expect: [{ assertion: "etcd-members", params: { healthy: 3 }, withinMs: 0 }],
+      expect: [
+        { assertion: "etcd-members", params: { healthy: 3 }, withinMs: 0 },
+        { assertion: "etcd-healthy", params: {}, withinMs: 60_000 },
+        { assertion: "etcd-members", params: { voting: 4 }, withinMs: 60_000 },
+      ],
     },
+    offered: { probes: [], steadyState: [], expect: [] },
+    supplied: { parts: [], unwatched: [] },
   });
 });
 
@@ -390,7 +405,7 @@ test("a problem in an aliased value is reported once, at its anchor", () => {
 
 test("a problem's range ends before a Windows line ending", () => {
   const text =
-    "apiVersion: firedrill.dev/v1\r\nkind: Playbook\r\nmetadata: { name: n, title: t }\r\nspec:\r\n  method:\r\n    - name: Kill\r\n";
+    "apiVersion: firedrill.dev/v2\r\nkind: Playbook\r\nmetadata: { name: n, title: t }\r\nspec:\r\n  method:\r\n    - name: Kill\r\n";
   expect(listProblems(text)).toEqual(["6:7-17 this step does nothing"]);
 });
 

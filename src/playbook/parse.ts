@@ -7,6 +7,8 @@ import { isObject, ownField } from "../util/json.ts";
 import { formatSize } from "../util/size.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkSites } from "./check-sites.ts";
+import { fillDefaults } from "./defaults/fill.ts";
+import { offerDefaults } from "./defaults/offer.ts";
 import { readExpectations } from "./expectation.ts";
 import { plainValue } from "./expression.ts";
 import { checkSchema, describe, type Judge } from "./judge.ts";
@@ -19,19 +21,25 @@ import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";
 import { checkRunbookSteps } from "./runbook-step.ts";
 import { toAlerting } from "./schema/alerting.ts";
 import { toCanarySpec } from "./schema/canaries.ts";
-import { API_VERSION, COUNT_RULE, type PlaybookShape, playbookShape } from "./schema/schema.ts";
+import {
+  API_V1,
+  API_VERSION,
+  COUNT_RULE,
+  type PlaybookShape,
+  playbookShape,
+} from "./schema/schema.ts";
 import { toTargetSpec } from "./schema/target-spec.ts";
 import { checkSources, type NamedFile } from "./sources.ts";
 import { readStops, type Stops } from "./stops.ts";
 import { readTree, type Tree } from "./tree.ts";
-import { fillDefaults } from "./v2/fill.ts";
-import { offerDefaults } from "./v2/offer.ts";
 
 /** A hundred times the size of any real playbook. */
 export const MAX_PLAYBOOK_BYTES = 1024 * 1024;
 
 /** Pseudo file name for problems in `--set` overrides. */
 export const SET_FILE = "--set";
+
+const MOVE_TO_V2 = "CHANGELOG.md#move-a-v1-playbook-to-v2";
 
 export interface ParseOptions {
   /** Overrides of parameters as text, by NAME, or by PLAYBOOK.NAME for one playbook. */
@@ -223,11 +231,8 @@ function readDocument(
     reportSet,
   );
   const written = plainValue(tree, parameters.values, report, skip);
-  const filled =
-    isObject(written) && written["apiVersion"] === API_VERSION
-      ? fillDefaults(written, registry)
-      : null;
-  const root = filled?.root ?? written;
+  const filled = fillDefaults(written, registry);
+  const { root } = filled;
   const spec = ownField(root, "spec");
   const shape = checkSchema(playbookShape, root, [], judge);
   const expectations = (raw: unknown, path: readonly string[]) =>
@@ -245,8 +250,8 @@ function readDocument(
   );
   const objectives = readObjectives(ownField(spec, "objectives"), judge);
   const sentinel = readSentinel(ownField(spec, "sentinel"), judge);
-  // In v2 the drills bring their probes, so a step that can't be read also hides those.
-  const mayGetProbes = filled !== null && (method.length === 0 || method.includes(undefined));
+  // The drills bring their probes, so a step that can't be read also hides those.
+  const mayGetProbes = method.length === 0 || method.includes(undefined);
   checkReferences(root, (finding) => {
     if (mayGetProbes && finding.code === "nothing-measures") return;
     if (!skip.has(JSON.stringify(finding.path))) report(finding);
@@ -288,13 +293,16 @@ function readDocument(
     ...(accept.length > 0 && { accept }),
     ...resolved,
     ...(sites.length > 0 && { sites }),
-    files,
     sentinel: sites.length > 0 ? null : sentinel,
     parameters: parameters.declared,
     ...(parameters.lookups.length === 0 ? {} : { lookups: parameters.lookups }),
     after: { ...afterTimes(shape), expect: end },
   };
-  return filled === null ? document : offerDefaults(document, filled, registry);
+  const playbook = offerDefaults(document, filled, registry);
+  // Supplied undo steps move the steps that follow them.
+  const findStep = (written: number): number =>
+    playbook.method.findIndex(({ name }) => name === method[written]?.name);
+  return { ...playbook, files: files.map((named) => ({ ...named, step: findStep(named.step) })) };
 }
 
 function afterTimes({ spec }: PlaybookShape): Omit<Playbook["after"], "expect"> {
@@ -366,7 +374,7 @@ function countRule(rule: string | number | undefined): Playbook["requires"]["mem
   return { op: match?.[1] === ">=" ? ">=" : "=", count: Number(match?.[2]) };
 }
 
-// YAML of no known program gets one problem too, not one for each mismatched key.
+// YAML of no known program, or a v1 playbook, gets one problem, not one for each mismatched key.
 function detectForeignYaml(root: unknown): Finding | null {
   if (!isObject(root)) {
     const hint = "run `firedrill init` for a playbook to start from";
@@ -393,6 +401,13 @@ function detectForeignYaml(root: unknown): Finding | null {
       ? null
       : { code: "not-a-playbook", message: "the file is YAML, but not a playbook", hint, path: [] };
   }
+  if (version === API_V1 && kind === "Playbook")
+    return {
+      code: "v1-playbook",
+      message: `a playbook with apiVersion "${API_V1}" is no longer supported`,
+      hint: `move it to ${API_VERSION}, and make a new plan if you saved one; see ${MOVE_TO_V2}`,
+      path: ["apiVersion"],
+    };
   if (typeof version === "string" && !version.toLowerCase().startsWith("firedrill")) {
     const message = `the file is not a playbook: its apiVersion is ${describe(version)}`;
     return {

@@ -10,6 +10,8 @@ export const PROBLEM_CODES = {
   unreadable: "The file is missing, larger than 1 MiB, binary, or not UTF-8.",
   empty: "The file holds no YAML document.",
   "not-a-playbook": "The document is YAML, but its apiVersion or kind belongs to another program.",
+  "v1-playbook":
+    "The playbook has apiVersion firedrill.dev/v1, but playbooks need firedrill.dev/v2.",
   "yaml-syntax": "The YAML syntax is invalid.",
   "several-documents": "The file has more than one YAML document.",
   "duplicate-key": "A key is given twice in one map.",

@@ -4,7 +4,7 @@ import { probes } from "../probes/index.ts";
 import { parsePlaybook } from "./parse.ts";
 
 function parse(objective: string): ReturnType<typeof parsePlaybook> {
-  const text = `apiVersion: firedrill.dev/v1
+  const text = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: p, title: P }
 spec:

@@ -6,7 +6,7 @@ import { readPlaybooks } from "./read.ts";
 
 let cwd: string;
 const head = (kind: string): string =>
-  `apiVersion: firedrill.dev/v1\nkind: ${kind}\nmetadata: { name: s, title: S }\n`;
+  `apiVersion: firedrill.dev/${kind === "Playbook" ? "v2" : "v1"}\nkind: ${kind}\nmetadata: { name: s, title: S }\n`;
 const suite = (name: string, ...playbooks: readonly string[]): void =>
   writeFileSync(
     join(cwd, "suites", name),

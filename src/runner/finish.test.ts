@@ -6,6 +6,7 @@ import { memoryTarget } from "../../test/support/memory-target.ts";
 import { reports } from "../../test/support/message-values.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
 import { SENTINEL_OK } from "../../test/support/synthetic-run.ts";
+import { withoutDefaults } from "../../test/support/without-defaults.ts";
 import { createJournal, readJournal } from "../journal/journal.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { monoMs } from "../util/clock.ts";
@@ -20,13 +21,13 @@ afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 /** The steady-state observations recorded after a run. */
 async function normalAfter(expected: string, leftBroken: boolean, registry = smallRegistry) {
-  const text = `apiVersion: firedrill.dev/v1
+  const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: after, title: After }
 spec:
   method: [{ name: Crash, drill: crash }]
   after: { expect: [${expected}] }
-`;
+`);
   const parsed = parsePlaybook(text, "after.yaml", smallRegistry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const journal = createJournal(

@@ -1,4 +1,5 @@
 // A run whose undo would lack tools or space is refused before anything is broken.
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,6 +7,7 @@ import { expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { mentions, reports } from "../../test/support/message-values.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
+import { withoutDefaults } from "../../test/support/without-defaults.ts";
 import type { Plan } from "../core/plan.ts";
 import { recordedText } from "../core/records/recorded.ts";
 import { THIS_MACHINE } from "../core/target/need.ts";
@@ -18,13 +20,13 @@ import { planDigest } from "./plan/digest.ts";
 import { makePlan } from "./plan/plan.ts";
 import { runPlaybook } from "./run-playbook.ts";
 
-const BOOK = `apiVersion: firedrill.dev/v1
+const BOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: lacking, title: Lacking }
 spec:
   guards: { allowQuorumLoss: true }
   method: [{ name: Crash, drill: crash }]
-`;
+`);
 const tool = {
   what: "etcd's restore tool",
   purpose: "restore a snapshot",

@@ -1,4 +1,5 @@
 // A run refused by its steady-state check has already created a namespace for that check.
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,6 +7,7 @@ import { expect, test } from "vitest";
 import { z } from "zod";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
+import { withoutDefaults } from "../../test/support/without-defaults.ts";
 import { defineAssertion } from "../core/assertion.ts";
 import { runNamespace } from "../core/kube/client.ts";
 import { ensureNamespace } from "../core/kube/run-namespace.ts";
@@ -26,13 +28,13 @@ test("a refused run deletes its namespace and stays refused", async () => {
     },
   });
   const registry = { ...smallRegistry, assertions: [...smallRegistry.assertions, canary] };
-  const text = `apiVersion: firedrill.dev/v1
+  const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: refused, title: Refused }
 spec:
   steadyState: [canary]
   method: [{ name: Crash, drill: crash }]
-`;
+`);
   const parsed = parsePlaybook(text, "refused.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const target = memoryTarget({ kubernetes: "own" });

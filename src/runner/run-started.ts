@@ -82,10 +82,8 @@ export function runStarted(
       version: RULES_VERSION,
     },
     stops: { maxDurationMs: playbook.guards.maxDurationMs, stopWhen: playbook.guards.stopWhen },
-    ...(playbook.supplied && {
-      apiVersion: "v2",
-      unwatched: playbook.supplied.unwatched.map(({ withReason }) => withReason),
-    }),
+    apiVersion: "v2",
+    unwatched: playbook.supplied.unwatched.map(({ withReason }) => withReason),
     ...(playbook.accept && { accept: playbook.accept }),
   };
 }

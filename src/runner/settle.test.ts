@@ -177,8 +177,9 @@ test("the next fault waits until recoveries bound to earlier steps have held", a
   const after = async (options: Options): Promise<number> => {
     return (await settle(cluster, { bound, ...options })).endedMs;
   };
-  expect(await after({ earlier: ["Snapshot", "Crash"] })).toBe(16_000);
-  expect(await after({ earlier: ["Crash"], of: "redundancyRestored" })).toBe(30_000);
+  expect(await after({ earlier: ["Snapshot", "Crash"] })).toBe(30_000);
+  const redundant = { ...cluster, redundantFromMs: 0 };
+  expect((await settle(redundant, { bound, earlier: ["Crash"] })).endedMs).toBe(16_000);
   expect(await after({ earlier: ["Snapshot"] })).toBe(0);
   // No outage was seen, but a short one may have occurred.
   expect(await after({ earlier: ["Crash"], injectedMs: 40_000 })).toBeGreaterThan(40_000 + HOLD_MS);

@@ -1,6 +1,6 @@
 // Waits until the probes show that the cluster has recovered, between faults and after the last.
 import { errorSummary } from "../core/errors.ts";
-import { isServiceRto, type ObjectiveSpec } from "../core/objective.ts";
+import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Playbook } from "../core/playbook.ts";
 import { declaredProbe } from "../core/records/customers.ts";
 import { recordField } from "../core/records/recorded.ts";
@@ -135,17 +135,11 @@ export async function holdBetween(
   const isBound = ({ promise, step }: ObjectiveSpec): boolean =>
     promise.kind === "rto" && (step === null || earlier.includes(step));
   const objectives = earlier.length === 0 ? [] : playbook.objectives.filter(isBound);
-  // In v2, the next fault always meets a cluster with full redundancy.
-  const isV2 = playbook.supplied !== undefined;
+  // The next fault always meets a cluster with full redundancy.
   const hadFault = playbook.method.some(
     (step) => step.kind === "undo" && earlier.includes(step.of),
   );
-  if (objectives.length === 0 && !(isV2 && hadFault)) return;
-  const isService = !isV2 && objectives.every(isServiceRto);
-  const needed = neededProbes({ ...playbook, objectives });
-  const probes = playbook.probes.filter(
-    ({ id, type }) => isV2 || needed.has(id) || !isClientProbe(type),
-  );
+  if (objectives.length === 0 && !hadFault) return;
   // An outage that was too short to be told from a slow answer has ended by then.
   const overMs = (probe: string): number =>
     (options.watch.injectedMs() ?? 0) +
@@ -155,11 +149,7 @@ export async function holdBetween(
     return since === null ? null : Math.max(since, overMs(probe));
   };
   const live = { ...options.live, goodSinceMs };
-  await waitForRecovery(
-    { ...options, live, playbook: { ...playbook, objectives, probes } },
-    signal,
-    isService ? "service" : "all",
-  );
+  await waitForRecovery({ ...options, live, playbook: { ...playbook, objectives } }, signal);
   signal.throwIfAborted();
 }
 

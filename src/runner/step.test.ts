@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { lastingFaults } from "../../test/support/lasting-faults.ts";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
+import { withoutDefaults } from "../../test/support/without-defaults.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { Registry } from "../core/playbook.ts";
 import type { EventBody } from "../core/records/event.ts";
@@ -14,12 +15,12 @@ import { runDrillStep } from "./step.ts";
 import type { Watch } from "./watch/watch.ts";
 
 const signal = new AbortController().signal;
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: crash, title: Crash }
 spec:
   method: [{ name: Crash, drill: crash }]
-`;
+`);
 
 /**
  * Event types journaled by a step whose effect is checked after recovery, given these recovery

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
+import { withoutDefaults } from "../../test/support/without-defaults.ts";
 import { assertions } from "../assertions/index.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
@@ -32,13 +33,13 @@ beforeEach(() => {
 afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
 function playbook(parameters: string): Playbook {
-  const text = `apiVersion: firedrill.dev/v1
+  const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: mine, title: Mine }
 spec:
   steadyState: [{ command: { argv: [has, x] } }]
   method: [{ name: Mine, drill: command, with: { ${parameters} } }]
-`;
+`);
   const parsed = parsePlaybook(text, "drills/mine.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   return parsed.playbook;

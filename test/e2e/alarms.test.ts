@@ -1,10 +1,12 @@
 // A real etcd outage, with an alert that fires or has no rule. Prometheus and Alertmanager are
 // fakes that behave like the real ones.
+
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, test } from "vitest";
 import { reservePort } from "../support/ports.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { type Cli, tempCli } from "./support/cli.ts";
 
 type State = "quiet" | "firing" | "noRule";
@@ -41,7 +43,7 @@ async function monitoring(state: State): Promise<Monitoring> {
 function playbook(cli: Cli, { url }: Monitoring, port: number): string {
   return cli.file(
     "alarm.yaml",
-    `apiVersion: firedrill.dev/v1
+    withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: alarm, title: An alarm about etcd }
 spec:
@@ -58,7 +60,7 @@ spec:
   method:
     - { name: Kill the leader, drill: etcd-member-crash, hold: until-recovered, minHold: 10s }
   after: { recoveredFor: 2s, soak: 1s, expect: [{ etcd-healthy: {}, within: 2m }] }
-`,
+`),
   );
 }
 

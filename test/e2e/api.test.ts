@@ -1,4 +1,5 @@
 // The library API as it is built, on a real etcd.
+
 import { spawn } from "node:child_process";
 import { appendFileSync, existsSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -7,6 +8,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type * as Api from "../../src/api/types.ts";
 import { listActive } from "../../src/runner/state.ts";
 import { fakeBucket } from "../support/fake-bucket.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { root, tempCli } from "./support/cli.ts";
 
 const entry = join(root, "dist", "api", "index.cjs");
@@ -18,7 +20,7 @@ const held = { ...onLab, set: { hold: "2m" } };
 const isBroken = (): boolean => existsSync(join(cli.dir, "flag"));
 const WAIT = { timeout: 90_000 };
 
-const FLAG = `apiVersion: firedrill.dev/v1
+const FLAG = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: flag, title: A flag is set }
 spec:
@@ -31,7 +33,7 @@ spec:
       drill: command
       with: { argv: [touch, flag], undo: [rm, -f, flag], effect: { argv: [test, -e, flag], exitCode: 0 } }
       hold: \${{ parameters.hold }}
-`;
+`);
 
 beforeAll(async () => {
   cli.file("flag.yaml", FLAG);

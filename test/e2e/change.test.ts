@@ -1,8 +1,10 @@
 // A team's own change on real etcd. Its command runs once, however the run ends.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { type Cli, tempCli } from "./support/cli.ts";
 
 const PATIENT = { timeout: 120_000 };
@@ -11,14 +13,14 @@ kind: Suite
 metadata: { name: evening, title: An evening }
 spec: { playbooks: [migrate.yaml, later.yaml] }
 `;
-const LATER = `apiVersion: firedrill.dev/v1
+const LATER = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: later, title: A later drill }
 spec:
   baseline: 1s
   method: [{ name: Go on, drill: change, with: { command: echo later >>log } }]
   after: { recoveredFor: 1s, soak: 1s }
-`;
+`);
 
 function writePlaybook(cli: Cli, params: object, more = ""): string {
   cli.file("log", "");

@@ -1,14 +1,17 @@
 // Evidence from real runs through the CLI: signed by run and recover, verified, reviewed with a
 // second key, packed and redacted.
+
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { tempCli } from "./support/cli.ts";
 import { isHolding, killAt } from "./support/killing.ts";
 
-const book = (hold: string): string => `apiVersion: firedrill.dev/v1
+const book = (hold: string): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: signed, title: A signed run, cadence: quarterly }
 spec:
@@ -18,7 +21,7 @@ spec:
   method:
     - { name: Kill the leader, drill: etcd-member-crash, with: { member: leader }, hold: ${hold} }
   after: { recoveredFor: 1s, soak: 1s }
-`;
+`);
 
 test("evidence from a normal and a recovered run is signed, verified, reviewed, packed and redacted without leaking a key", {
   timeout: 300_000,

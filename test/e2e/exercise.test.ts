@@ -1,13 +1,15 @@
 // An exercise on real etcd whose runner is killed while a fault is active.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { ExerciseRecord } from "../../src/features/exercises/core/records/exercise-record.ts";
 import { listExercises } from "../../src/features/exercises/journal/exercise-journal.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { tempCli } from "./support/cli.ts";
 
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: crash, title: The leader crashes }
 spec:
@@ -17,7 +19,7 @@ spec:
   baseline: 1s
   method: [{ name: Kill the leader, drill: etcd-member-crash, deadline: 5m, hold: until-recovered, minHold: "\${{ parameters.hold }}" }]
   after: { recoveredFor: 1s, soak: 1s }
-`;
+`);
 
 const SUITE = `apiVersion: firedrill.dev/v1
 kind: Suite

@@ -1,4 +1,5 @@
 // People follow a runbook on real etcd: at the runner's terminal, and from others.
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { basename, join } from "node:path";
@@ -6,6 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vi
 import { shellWords } from "../../src/util/shell-words.ts";
 import { createReader } from "../support/reader.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { eventsOfType, packageDir, pause, tempCli } from "./support/cli.ts";
 
 const cli = tempCli();
@@ -20,7 +22,7 @@ cli.file(
 );
 const playbook = cli.file(
   "walrus.yaml",
-  `apiVersion: firedrill.dev/v1
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: walrus, title: The walrus dies }
 spec:
@@ -30,7 +32,7 @@ spec:
   method:
     - { name: Kill the walrus, drill: etcd-member-crash, with: { member: follower } }
     - { name: Revive the walrus, runbook: book.md, on: runner, limit: 4m }
-`,
+`),
 );
 beforeAll(async () => {
   await cli.run(["up", "--name", "lab"]);

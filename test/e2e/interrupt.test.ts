@@ -1,9 +1,11 @@
 // Ending a run early with signals or `firedrill stop`. The undo is never skipped.
+
 import { expect, test } from "vitest";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { type Cli, eventsOfType, tempCli } from "./support/cli.ts";
 
-const HOLDING = `apiVersion: firedrill.dev/v1
+const HOLDING = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: holding, title: A long hold }
 spec:
@@ -12,7 +14,7 @@ spec:
   method:
     - { name: Keep a follower down, drill: etcd-member-crash, with: { member: follower }, hold: 120s }
   after: { recoveredFor: 1s, soak: 1s }
-`;
+`);
 
 async function startHolding(cli: Cli): Promise<ReturnType<Cli["start"]>> {
   const started = cli.start(["run", cli.file("holding.yaml", HOLDING)]);

@@ -1,5 +1,6 @@
 // For every control plane drill, kills the runner with SIGKILL while the fault is active, and
 // checks that `recover` restores the cluster.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -7,6 +8,7 @@ import { isRawMeasurement } from "../../src/core/records/event.ts";
 import type { Capability } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import { needs } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { pause, readRunEvents } from "./support/cli.ts";
 import { expectBrokenThenRestored, isHolding, KILLED_HOLD, killAt } from "./support/killing.ts";
 import {
@@ -19,7 +21,8 @@ import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
 
-const header = (name: string): string => `apiVersion: firedrill.dev/v1
+const playbook = (name: string, method: string): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ${name}, title: Killed while the fault is in }
 spec:
@@ -28,7 +31,7 @@ spec:
   guards: { allowQuorumLoss: true, allowDataLoss: true, allowApiOutage: true, maxUnavailableMembers: 3 }
   after: { recoveredFor: 1s, soak: 1s }
   method:
-`;
+${method}`);
 const step = (drill: string, parameters: string): string =>
   `    - { name: fault, drill: ${drill}, with: { ${parameters} }, ${KILLED_HOLD} }\n`;
 
@@ -73,7 +76,7 @@ describe("recover after kill -9 during a fault", needs(missing), () => {
 
   test.each(cases)("%s, %s", async (_drill, _what, method) => {
     await pause(1000);
-    await killAt(lab.cli, isHolding, header("killed") + method, { timeoutMs: 180_000 });
+    await killAt(lab.cli, isHolding, playbook("killed", method), { timeoutMs: 180_000 });
     await expectBrokenThenRestored(lab.cli);
     // The recorded undo is complete, but controllers need time to reschedule pods and notice nodes.
     expect(await lab.differs(before, 120_000)).toEqual([]);
@@ -91,7 +94,7 @@ describe("recover after kill -9 during a fault", needs(missing), () => {
     await pause(1000);
     const method =
       "    - { name: fault, drill: apiserver-kill, with: { server: all }, hold: 4s, deadline: 5s }\n";
-    await killAt(lab.cli, (event) => event.type === "hold", header("nobody-comes") + method);
+    await killAt(lab.cli, (event) => event.type === "hold", playbook("nobody-comes", method));
     expect(await lab.differs(before, 60_000)).toEqual([]);
     const status = await lab.cli.run(["status"]);
     expect(

@@ -1,4 +1,5 @@
 // A simulated Mac drills a real control plane as a `cluster:` target.
+
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,6 +7,7 @@ import { globSync } from "tinyglobby";
 import { afterAll, beforeAll, describe, expect, onTestFailed, test } from "vitest";
 import { type SimulatedMac, simulateMac, whyNoSimulation } from "../support/macos/simulate.ts";
 import { missingPrograms, needs } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { type Cli, pause, type Started, tempCli } from "./support/cli.ts";
 import { whyNoKubernetes } from "./support/kube-lab.ts";
 
@@ -13,7 +15,8 @@ const missing =
   whyNoSimulation() ?? missingPrograms("kubectl", "ssh-keygen") ?? (await whyNoKubernetes());
 const TARGET = ["--target", "cluster:lab"];
 
-const playbook = (hold: string): string => `apiVersion: firedrill.dev/v1
+const playbook = (hold: string): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: drain, title: Drain }
 spec:
@@ -24,7 +27,7 @@ spec:
   after: { recoveredFor: 1s, soak: 1s }
   method:
     - { name: drain, drill: node-drain, with: { node: one }, hold: ${hold} }
-`;
+`);
 
 describe("macOS as the runner", needs(missing), () => {
   let lab: Cli;

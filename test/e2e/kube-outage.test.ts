@@ -1,5 +1,6 @@
 // Compares the outage of a killed API server as measured by Firedrill's probes and by an
 // independent prober.
+
 import { readFileSync } from "node:fs";
 import { Agent, get } from "node:https";
 import { expect, test } from "vitest";
@@ -7,6 +8,7 @@ import { SAMPLE } from "../../src/core/probe.ts";
 import type { Sample } from "../../src/core/records/event.ts";
 import { FRONT_CHECK } from "../../src/targets/local/kube/front.ts";
 import { needs } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import {
   apartMs,
   type Call,
@@ -22,7 +24,7 @@ import { expectPassed, FILLING, runShipped } from "./support/playbooks.ts";
 const EVERY_MS = 250;
 /** Only shows that both saw the same outage: prove:truth tests the accuracy. */
 const MAX_APART_MS = 5000;
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: outage, title: An outage that two measure }
 spec:
@@ -32,7 +34,7 @@ spec:
   after: { recoveredFor: 2s, soak: 1s }
   method:
     - { name: Kill, drill: apiserver-kill, with: { server: apiserver-2 }, hold: 20s }
-`;
+`);
 
 const missing = await whyNoKubernetes();
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { needs } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { tempCli } from "./support/cli.ts";
 import { whyNoKubernetes } from "./support/kube-lab.ts";
 
@@ -10,7 +11,7 @@ test(
     await using cli = tempCli();
     const file = cli.file(
       "rise.yaml",
-      `apiVersion: firedrill.dev/v1
+      withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: rise, title: rise }
 spec:
@@ -24,7 +25,7 @@ spec:
   method:
     - { name: flood, drill: api-overload, rise: { from: 8, to: 32, factor: 4 }, hold: 10s }
   after: { recoveredFor: 1s, soak: 1s }
-`,
+`),
     );
     const { code, stdout, stderr } = await cli.run(["run", file]);
     expect(code, stdout + stderr).toBe(0);

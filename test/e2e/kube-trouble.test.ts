@@ -9,6 +9,7 @@ import { describe, expect, test } from "vitest";
 import { openKube } from "../../src/clients/kube/client.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { needs } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { pause } from "./support/cli.ts";
 import { isHolding, KILLED_HOLD, killAt } from "./support/killing.ts";
 import {
@@ -21,13 +22,14 @@ import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
 
-const playbook = (spec: string): string => `apiVersion: firedrill.dev/v1
+const playbook = (spec: string): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: trouble, title: Trouble }
 spec:
   requires: { kubernetes: { apiServers: 3 } }
   baseline: 500ms
-${spec}`;
+${spec}`);
 
 const KILLED_DRAIN = `  after: { recoveredFor: 1s, soak: 1s }
   method:

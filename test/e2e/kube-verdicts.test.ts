@@ -1,5 +1,6 @@
 // Control plane drills must not pass without their fault taking effect, or with a guarantee
 // violated.
+
 import { describe, expect, test } from "vitest";
 import { loadRegistry } from "../../src/app/registry.ts";
 import type { Drill } from "../../src/core/drill.ts";
@@ -8,6 +9,7 @@ import { parsePlaybook } from "../../src/playbook/parse.ts";
 import { runPlaybook } from "../../src/runner/run-playbook.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { needs } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { pause, readRunEvents } from "./support/cli.ts";
 import {
   type KubeLab,
@@ -19,13 +21,14 @@ import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
 
-const playbook = (name: string, spec: string): string => `apiVersion: firedrill.dev/v1
+const playbook = (name: string, spec: string): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ${name}, title: A verdict }
 spec:
   requires: { kubernetes: { apiServers: 3 } }
   baseline: 1s
-${spec}`;
+${spec}`);
 const GUARDS =
   "  guards: { allowQuorumLoss: true, allowDataLoss: true, allowApiOutage: true, maxUnavailableMembers: 3 }\n";
 

@@ -1,4 +1,5 @@
 // The live page in Chromium, on real etcd.
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
@@ -7,6 +8,7 @@ import { axeViolations } from "../browser/support/chromium.ts";
 import { inChromium } from "../browser/support/pages.ts";
 import { createReader } from "../support/reader.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { eventsOfType, processesNaming, tempCli } from "./support/cli.ts";
 import { readLinks } from "./support/live-page.ts";
 
@@ -35,7 +37,7 @@ const cli = tempCli();
 const playbook = (name: string, next: string, more = ""): string =>
   cli.file(
     `${name}.yaml`,
-    `apiVersion: firedrill.dev/v1
+    withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ${name}, title: A follower freezes }
 spec:
@@ -46,7 +48,7 @@ spec:
   steadyState: [{ etcd-healthy: {}, within: 30s }]
   method: [{ name: Freeze a follower, drill: etcd-member-pause, with: { member: follower }, ${more} }, { name: Next, ${next} }]
   after: { recoveredFor: 1s, soak: 0s }
-`,
+`),
   );
 const [short, long] = [playbook("short", "hold: 1s"), playbook("long", "hold: 3m", "deadline: 8m")];
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });

@@ -1,16 +1,19 @@
 // The demo and local etcd drills: on a Mac as they are, and on Linux in a simulation.
+
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { simulateMac, whyNoSimulation } from "../support/macos/simulate.ts";
 import { needs } from "../support/needs.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { type Cli, type Started, tempCli } from "./support/cli.ts";
 import { isHolding, KILLED_HOLD } from "./support/killing.ts";
 
 const isMac = process.platform === "darwin";
 
-const playbook = (name: string, step: string, more = ""): string => `apiVersion: firedrill.dev/v1
+const playbook = (name: string, step: string, more = ""): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ${name}, title: ${name} }
 spec:
@@ -19,7 +22,7 @@ spec:
   after: { recoveredFor: 1s, soak: 0s }
 ${more}  method:
     - { name: fault, ${step} }
-`;
+`);
 
 describe("local etcd on macOS", needs(isMac ? null : whyNoSimulation()), () => {
   let cli: Cli;

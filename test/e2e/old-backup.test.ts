@@ -1,11 +1,13 @@
 // A backup from before the run has none of the test writes, so only its age shows what was lost.
+
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { EXIT } from "../../src/core/outcome.ts";
 import { startOneEtcd, toolsOnPath } from "../support/one-etcd.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { tempCli } from "./support/cli.ts";
 
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: old-backup, title: Restore an old backup }
 spec:
@@ -14,7 +16,7 @@ spec:
   guards: { allowQuorumLoss: true, allowDataLoss: true }
   method: [{ name: Restore, drill: etcd-snapshot-restore, with: { from: ./old.db }, hold: 0s }]
   after: { recoveredFor: 1s, soak: 1s }
-`;
+`);
 
 test("a new file with 20-minute-old data misses a 5-minute RPO, and the plan states its age", async () => {
   await using cli = tempCli();

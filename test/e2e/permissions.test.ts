@@ -23,13 +23,14 @@ import { leasePermissions } from "../../src/runner/node-leases/scope.ts";
 import { findProgram } from "../../src/system/assets/etcd-probe.ts";
 import { PROFILE_PERMISSIONS } from "../../src/targets/profile/permissions.ts";
 import { needs } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { type Cli, tempCli } from "./support/cli.ts";
 import { whyNoKubernetes } from "./support/kube-lab.ts";
 
 const hasKubectl = (await findProgram((process.env["PATH"] ?? "").split(":"), "kubectl")) !== null;
 const missing = (await whyNoKubernetes()) ?? (hasKubectl ? null : "kubectl is not on PATH");
 
-const BOOK = `apiVersion: firedrill.dev/v1
+const BOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: least, title: Least }
 spec:
@@ -41,7 +42,7 @@ spec:
   method:
     - { name: kill, drill: pod-kill, with: { namespace: demo, selector: app=web }, hold: 0s }
     - { name: drain, drill: node-drain, with: { node: one }, hold: 0s }
-`;
+`);
 const POLICY =
   "apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules: [{ level: Metadata }]\n";
 /** Renewal of the run's claim on the cluster. A run this short may end before the first one. */
@@ -172,7 +173,9 @@ describe("least privilege", needs(missing), () => {
     );
     // Ignore add-ons that this cluster doesn't have.
     const idle = say(unused.map(({ access }) => access).filter(({ on }) => !on.includes(".")));
-    expect(idle.filter((each) => each !== RENEWAL)).toEqual([]);
+    // A run lists events only if a workload stays down.
+    const rare = [RENEWAL, "list events in every namespace"];
+    expect(idle.filter((each) => !rare.includes(each))).toEqual([]);
   });
 
   test("a run with too few permissions is refused before any change, naming all that are missing", async () => {

@@ -1,10 +1,12 @@
 // A run executes exactly the approved plan, or nothing.
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { eventsOfType, tempCli } from "./support/cli.ts";
 
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: planned, title: Planned }
 spec:
@@ -13,7 +15,7 @@ spec:
   method:
     - { name: Crash one, drill: etcd-member-crash, with: { member: follower }, hold: "\${{ parameters.hold }}" }
   after: { recoveredFor: 1s, soak: 1s }
-`;
+`);
 
 test("a plan names victims, exact commands and their undo, and run --plan only runs if it still matches", async () => {
   await using cli = tempCli();

@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { eventsOfType, tempCli } from "./support/cli.ts";
 
 test("a delay rises until writes are too slow, and is then undone", async () => {
   await using cli = tempCli();
   const file = cli.file(
     "rise.yaml",
-    `apiVersion: firedrill.dev/v1
+    withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: rise, title: rise }
 spec:
@@ -17,7 +18,7 @@ spec:
     - { name: delay, drill: etcd-delay, rise: { from: 10ms, to: 2s, factor: 30 }, hold: 10s }
     - { name: rest, hold: 1s }
   after: { recoveredFor: 1s, soak: 1s }
-`,
+`),
   );
   const { code, stdout } = await cli.run(["run", file]);
   expect(code, stdout).toBe(0);

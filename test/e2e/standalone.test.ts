@@ -1,4 +1,5 @@
 // A database outside any cluster: guards, undo and backups, on a machine without etcd.
+
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,13 +7,14 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { needs } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { type Cli, root, tempCli } from "./support/cli.ts";
 import { PASSWORD, type Postgres, startPostgres, whyNoPostgres } from "./support/postgres.ts";
 
 const CLUSTER_WORDS = /etcd|quorum|election|redundancy|disposable/i;
 
 function failover(probes: string, hold: string): string {
-  return `apiVersion: firedrill.dev/v1
+  return withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: failover, title: The database stops }
 spec:
@@ -27,7 +29,7 @@ ${probes}
       with: { argv: [touch, stopped], undo: [rm, -f, stopped], effect: { argv: [test, -e, stopped] } }
       hold: ${hold}
   after: { recoveredFor: 1s, soak: 0s }
-`;
+`);
 }
 
 /** Fails any attempt to start an etcd. */

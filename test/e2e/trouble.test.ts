@@ -1,5 +1,6 @@
 // Bad input and failures: each gives a clear message and the right exit code, and loses or leaves
 // nothing.
+
 import { spawnSync } from "node:child_process";
 import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
@@ -7,11 +8,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readJournal } from "../../src/journal/journal.ts";
 import { doesNotApply } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { eventsOfType, readRunEvents, tempCli } from "./support/cli.ts";
 
 const notRoot = process.getuid?.() === 0 ? null : "only root can give a folder away, or mount one";
 
-const HEAD = `apiVersion: firedrill.dev/v1
+const HEAD = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: trouble, title: Trouble }
 spec:
@@ -60,7 +62,9 @@ test("a role that matches no member is refused with exit 5", async () => {
   await using cli = tempCli();
   const file = cli.file(
     "empty.yaml",
-    `${HEAD}  baseline: 500ms\n  method:\n    - { name: one, drill: etcd-member-crash, with: { member: learner } }\n`,
+    withoutDefaults(
+      `${HEAD}  baseline: 500ms\n  method:\n    - { name: one, drill: etcd-member-crash, with: { member: learner } }\n`,
+    ),
   );
   const ended = await cli.run(["run", file]);
   expect(ended.code, ended.stdout + ended.stderr).toBe(5);
@@ -110,7 +114,9 @@ test(
     expect((await cli.run(["up", "--name", "lab"])).code).toBe(0);
     const file = cli.file(
       "owned.yaml",
-      `${HEAD}  baseline: 500ms\n  method:\n    - { name: one, drill: etcd-member-crash, with: { member: m2 }, hold: 3s }\n  after: { recoveredFor: 1s, soak: 1s, recoverWithin: 5s }\n`,
+      withoutDefaults(
+        `${HEAD}  baseline: 500ms\n  method:\n    - { name: one, drill: etcd-member-crash, with: { member: m2 }, hold: 3s }\n  after: { recoveredFor: 1s, soak: 1s, recoverWithin: 5s }\n`,
+      ),
     );
     const started = cli.start(["run", "--target", "local:lab", file]);
     await cli.untilEvent(({ type }) => type === "hold");
@@ -140,7 +146,9 @@ test(
     try {
       const file = cli.file(
         "full.yaml",
-        `${HEAD}  probes:\n    w: { type: etcd-write, every: 10ms, deadline: 1s }\n    r: { type: etcd-read, every: 10ms, deadline: 1s }\n  baseline: 500ms\n  method:\n    - { name: one, drill: etcd-member-crash, with: { member: follower }, hold: 120s }\n  after: { recoveredFor: 1s, soak: 1s }\n`,
+        withoutDefaults(
+          `${HEAD}  probes:\n    w: { type: etcd-write, every: 10ms, deadline: 1s }\n    r: { type: etcd-read, every: 10ms, deadline: 1s }\n  baseline: 500ms\n  method:\n    - { name: one, drill: etcd-member-crash, with: { member: follower }, hold: 120s }\n  after: { recoveredFor: 1s, soak: 1s }\n`,
+        ),
       );
       const ended = await cli.run(["run", "--reports", small, file]);
       expect(ended.code, ended.stdout + ended.stderr).toBe(5);

@@ -1,8 +1,10 @@
 // A drill must not pass without its fault taking effect, or with a guarantee violated.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { packageDir, tempCli } from "./support/cli.ts";
 
 const leaderCrash = (): string =>
@@ -29,7 +31,7 @@ test("quorum loss without an undo step misses an RTO of 1 s, exits 1 and is stil
   await using cli = tempCli();
   const file = cli.file(
     "quorum.yaml",
-    `apiVersion: firedrill.dev/v1
+    withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: quorum-too-slow, title: Quorum lost for longer than promised }
 spec:
@@ -42,7 +44,7 @@ spec:
   method:
     - { name: Lose quorum, drill: etcd-quorum-loss, hold: 8s }
   after: { recoveredFor: 2s, soak: 1s, expect: [{ etcd-healthy: {}, within: 2m }] }
-`,
+`),
   );
   const ended = await cli.run(["run", file]);
   expect(ended.code, ended.stdout + ended.stderr).toBe(1);
@@ -59,13 +61,13 @@ test("losing quorum is refused with exit 5 before any change, unless the playboo
   await using cli = tempCli();
   const file = cli.file(
     "refused.yaml",
-    `apiVersion: firedrill.dev/v1
+    withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: refused, title: Not allowed }
 spec:
   method:
     - { name: Lose quorum, drill: etcd-quorum-loss, hold: 1s }
-`,
+`),
   );
   const ended = await cli.run(["run", file]);
   expect(ended.code, ended.stdout + ended.stderr).toBe(5);
@@ -79,7 +81,7 @@ test("a stop condition ends the run and undoes, exit 5", async () => {
   await using cli = tempCli();
   const file = cli.file(
     "stopwhen.yaml",
-    `apiVersion: firedrill.dev/v1
+    withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: stop-when, title: Too long without writes }
 spec:
@@ -89,7 +91,7 @@ spec:
   method:
     - { name: Lose quorum, drill: etcd-quorum-loss, hold: 20m }
   after: { recoveredFor: 1s, soak: 1s }
-`,
+`),
   );
   const ended = await cli.run(["run", file]);
   expect(ended.code, ended.stdout + ended.stderr).toBe(5);

@@ -1,4 +1,5 @@
 // The regression gate on real runs, with one bucket for the main branch and its pull requests.
+
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -6,9 +7,10 @@ import type * as Api from "../../src/api/types.ts";
 import { openBucket } from "../../src/features/buckets/clients/bucket.ts";
 import { packageDir, tempCli } from "../e2e/support/cli.ts";
 import { fakeBucket } from "../support/fake-bucket.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 
 /** Loses one write if the file "loses" exists, so the regression doesn't depend on timing. */
-const PLAYBOOK = `apiVersion: firedrill.dev/v1
+const PLAYBOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: loss, title: A key is deleted }
 spec:
@@ -26,7 +28,7 @@ spec:
         undo: [rm, -f, flag]
         effect: { argv: [test, -e, flag], exitCode: 0 }
       hold: 1s
-`;
+`);
 
 test("a pull request within its limits fails because it is worse than the main branch", async () => {
   await using cli = tempCli();

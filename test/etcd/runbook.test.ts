@@ -1,9 +1,11 @@
 // A runbook's verdicts and refusals, on a real etcd that has run full.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { eventsOfType, pause, processesNaming, tempCli } from "../e2e/support/cli.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 
 const cli = tempCli();
 beforeAll(async () => {
@@ -22,7 +24,7 @@ function write(blocks: readonly string[], settings = "", fault = "drill: etcd-no
   );
   return cli.file(
     "book.yaml",
-    `apiVersion: firedrill.dev/v1
+    withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: book, title: Book }
 spec:
@@ -32,7 +34,7 @@ spec:
   method:
     - { name: Break, ${fault} }
     - { name: Repair, runbook: book.md, by: firedrill, on: runner, limit: 2m, ${settings} }
-`,
+`),
   );
 }
 

@@ -1,4 +1,5 @@
 // Real drills of a node, a zone and a drain mark the predictions for workloads with the usual traps.
+
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,6 +19,7 @@ import {
   workload,
   ZONE,
 } from "../support/saved-cluster.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { image, type KindLab, LAB_NAME, QUICK, startKindLab, whyNoKind } from "./support/lab.ts";
 
 const [VICTIM, OTHER_ZONE] = [`${LAB_NAME}-worker`, `${LAB_NAME}-worker3`];
@@ -160,7 +162,7 @@ describe("predictions on kind", needs(await whyNoKind()), () => {
     kubectl("rollout", "status", "deployments,statefulsets", "--timeout=3m");
     const playbook = lab.cli.file(
       "loss.yaml",
-      `apiVersion: firedrill.dev/v1
+      withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: loss, title: Loss }
 spec:
@@ -168,7 +170,7 @@ spec:
   # The preempted workload stays pending after the undo.
   after: { recoveredFor: 1s, recoverWithin: 10s, soak: 0s }
   method: [{ name: Fault, ${step} }]
-`,
+`),
     );
     const where = ["--target", lab.target];
     const plan = join(lab.cli.dir, "plan.json");

@@ -106,7 +106,7 @@ describe("a kind target", needs(missing), () => {
       ]);
       const book = lab.cli.file(
         "kill.yaml",
-        "apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n  guards: { allowApiOutage: true }\n  method:\n    - { name: Kill, drill: scheduler-failover }\n",
+        "apiVersion: firedrill.dev/v2\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n  guards: { allowApiOutage: true }\n  method:\n    - { name: Kill, drill: scheduler-failover }\n",
       );
       const run = await lab.cli.run(["run", "--target", lab.target, book], elsewhere);
       expect(run.code, run.stdout + run.stderr).toBe(5);

@@ -1,8 +1,10 @@
 // An upgrade restores etcd only if kubeadm has changed something. One control plane and a worker.
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type Cli, eventsOfType, tempCli } from "../e2e/support/cli.ts";
 import { needs } from "../support/needs.ts";
+import { withoutDefaults } from "../support/without-defaults.ts";
 import { whyNoKind } from "./support/lab.ts";
 
 const FROM = process.env["FIREDRILL_KIND_UPGRADE_IMAGE"] ?? "kindest/node:v1.33.13";
@@ -31,7 +33,8 @@ function interceptKubeadm(node: string, verb: string, script: string): void {
   on(node, "cat > /new/kubeadm; chmod +x /new/kubeadm", wrapper);
 }
 
-const playbook = (deadline: string): string => `apiVersion: firedrill.dev/v1
+const playbook = (deadline: string): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: upgrade, title: Upgrade }
 spec:
@@ -46,7 +49,7 @@ spec:
       with: { version: ${TO}, binaries: /new, afterwards: rollBack, ignorePreflightErrors: [CreateJob], gateTimeout: 6m }
       deadline: ${deadline}
   after: { recoveredFor: 2s, recoverWithin: 6m, soak: 0s }
-`;
+`);
 
 const hasImage = spawnSync("docker", ["image", "inspect", FROM]).status === 0;
 const missing = (await whyNoKind()) ?? (hasImage ? null : `the image ${FROM} is not here`);

@@ -5,7 +5,7 @@ import { createError } from "../../src/core/errors.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
 import { foldRun } from "../../src/measure/fold/fold.ts";
 import { printRecord } from "../../src/measure/fold/print-record.ts";
-import { API_PROBES } from "../../src/playbook/v2/standard.ts";
+import { API_PROBES } from "../../src/playbook/defaults/standard.ts";
 import { renderJunit } from "../../src/report/run/junit.ts";
 import { planDigest } from "../../src/runner/plan/digest.ts";
 import { say } from "../../src/text/say.ts";

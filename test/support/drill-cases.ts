@@ -1,3 +1,5 @@
+import { withoutDefaults } from "./without-defaults.ts";
+
 // Every drill that can run on a cluster of machines, with its test parameters.
 
 /**
@@ -282,7 +284,7 @@ export function playbookYaml(
   after = "recoveredFor: 2s, soak: 1s",
   more = "",
 ): string {
-  return `apiVersion: firedrill.dev/v1
+  return withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ${name}, title: ${name} }
 spec:
@@ -290,7 +292,7 @@ spec:
   baseline: 1s
 ${GUARDS}${more}  after: { ${after} }
   method:
-${method}`;
+${method}`);
 }
 
 /** One drill as a step called "fault". `fields` are extra step fields, such as "hold: 1s". */

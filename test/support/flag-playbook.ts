@@ -1,6 +1,8 @@
+import { withoutDefaults } from "./without-defaults.ts";
+
 /** `command` is the fault, and `effect` checks that it worked. */
 export function flagPlaybook(command = "[touch, flag]", effect = "[test, -e, flag]"): string {
-  return `apiVersion: firedrill.dev/v1
+  return withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: flag, title: A flag is set }
 spec:
@@ -10,5 +12,5 @@ spec:
   after: { recoveredFor: 1s, soak: 1s }
   method:
     - { name: Set it, drill: command, with: { argv: ${command}, undo: [rm, -f, flag], effect: { argv: ${effect}, exitCode: 0 } }, hold: 1s }
-`;
+`);
 }

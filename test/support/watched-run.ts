@@ -20,6 +20,7 @@ import { sleep } from "../../src/util/clock.ts";
 import { memoryTarget } from "./memory-target.ts";
 import { smallRegistry } from "./small-registry.ts";
 import { virtualClock } from "./virtual-clock.ts";
+import { withoutDefaults } from "./without-defaults.ts";
 
 const memberPid = async (
   target: Target,
@@ -218,7 +219,8 @@ export function loggingPrecautions(log: string[]): Precautions {
   };
 }
 
-const killPlaybook = (members: readonly string[]): string => `apiVersion: firedrill.dev/v1
+const killPlaybook = (members: readonly string[]): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: promise, title: Promise }
 spec:
@@ -226,7 +228,7 @@ spec:
   guards: { allowQuorumLoss: true, maxUnavailableMembers: 3 }
   after: { recoveredFor: 100ms, soak: 0s, recoverWithin: 2s }
   method: [${members.map((member) => `{ name: Kill ${member}, drill: kill, with: { member: ${member} }, hold: 50ms }`).join(", ")}]
-`;
+`);
 
 /**
  * Describes whether a member's restart is durably recorded, and armed in a timer on the target with

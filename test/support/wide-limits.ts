@@ -12,7 +12,7 @@ import {
   stringify,
   visit,
 } from "yaml";
-import { type Raw, STANDARD_PROBES } from "../../src/playbook/v2/standard.ts";
+import { type Raw, STANDARD_PROBES } from "../../src/playbook/defaults/standard.ts";
 import { parseDuration } from "../../src/util/duration.ts";
 
 /** For a probe in a test's own playbook. */

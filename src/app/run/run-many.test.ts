@@ -5,7 +5,7 @@ import { parsePlaybook } from "../../playbook/parse.ts";
 import { groupByTarget } from "./run-many.ts";
 
 function playbook(name: string, target: string): Playbook {
-  const text = `apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: ${name}, title: t }\nspec:\n${target}  method:\n    - { name: Kill, drill: crash }\n`;
+  const text = `apiVersion: firedrill.dev/v2\nkind: Playbook\nmetadata: { name: ${name}, title: t }\nspec:\n${target}  method:\n    - { name: Kill, drill: crash }\n`;
   const result = parsePlaybook(text, `${name}.yaml`, smallRegistry, { set: {} });
   if ("problems" in result)
     throw new Error(result.problems.map(({ message }) => message).join("\n"));

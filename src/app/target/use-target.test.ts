@@ -42,7 +42,7 @@ test("parseNamed requires a name but not a type", () => {
 });
 
 function playbook(target: string): Playbook {
-  const text = `apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n${target}  method:\n    - { name: Kill, drill: crash }\n`;
+  const text = `apiVersion: firedrill.dev/v2\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n${target}  method:\n    - { name: Kill, drill: crash }\n`;
   const result = parsePlaybook(text, "p.yaml", smallRegistry, { set: {} });
   if ("problems" in result)
     throw new Error(result.problems.map(({ message }) => message).join("\n"));

@@ -30,7 +30,7 @@ async function run(
   return invokeCommand(captureIo(cwd, { stdin: async () => bytes }), command, args);
 }
 
-const GOOD = `apiVersion: firedrill.dev/v1
+const GOOD = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: good, title: It works, cadence: weekly }
 spec:

@@ -8,6 +8,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { leaderData } from "../../../test/support/fake-cluster.ts";
 import { lastingFaults } from "../../../test/support/lasting-faults.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
+import { withoutDefaults } from "../../../test/support/without-defaults.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
@@ -27,14 +28,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
-const BOOK = `apiVersion: firedrill.dev/v1
+const BOOK = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: restore, title: Restore }
 spec:
   method:
     - { name: Restore, drill: etcd-snapshot-restore, with: { from: /backup.db } }
     - { name: Put it back, undo: Restore }
-`;
+`);
 
 /**
  * Restores an older backup and undoes the restore, with or without Kubernetes. Logs when the data

@@ -1,4 +1,5 @@
 // The outcome of a run whose upgrade fails a gate, using the real runner on an in-memory cluster.
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,6 +8,7 @@ import { lastingFaults } from "../../../test/support/lasting-faults.ts";
 import { type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
 import { reports } from "../../../test/support/message-values.ts";
 import { runStarted } from "../../../test/support/synthetic-run.ts";
+import { withoutDefaults } from "../../../test/support/without-defaults.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { exitCode } from "../../core/outcome.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -28,7 +30,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
-const book = (gate: string): string => `apiVersion: firedrill.dev/v1
+const book = (gate: string): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: upgrade, title: Upgrade }
 spec:
@@ -37,7 +40,7 @@ spec:
       drill: upgrade-rehearsal
       with: { version: v1.35.0, gateCommand: ${gate} }
     - { name: Later, hold: 1s }
-`;
+`);
 
 /** Runs the method and the undo of active faults, and derives the verdict from the journal. */
 async function run(target: Target, gate: string) {

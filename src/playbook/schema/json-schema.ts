@@ -25,7 +25,7 @@ import {
   withinField,
 } from "./method.ts";
 import { runbookStep } from "./runbook-step.ts";
-import { API_VERSION, playbookShape } from "./schema.ts";
+import { playbookShape } from "./schema.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
@@ -132,26 +132,9 @@ export function playbookJsonSchema(registry: Registry): JsonSchema {
         metadata: metadata.partial({ title: true }).meta({ ...metadata.meta() }),
       }),
     ),
-    ...REQUIRED_IN_V1,
     definitions,
   };
 }
-
-const withKeys = (properties: JsonSchema): JsonSchema => ({ type: "object", properties });
-const requiring = (key: string): JsonSchema => ({ ...withKeys({ [key]: true }), required: [key] });
-
-/** v1 has to write the fields that v2 supplies. */
-const REQUIRED_IN_V1: JsonSchema = {
-  if: withKeys({ apiVersion: { const: API_VERSION } }),
-  else: withKeys({
-    metadata: requiring("title"),
-    spec: withKeys({
-      objectives: { type: "array", items: requiring("id") },
-      method: { type: "array", items: requiring("name") },
-      probes: { type: "object", additionalProperties: { type: "object" } },
-    }),
-  }),
-};
 
 function optional(key: string, schema: JsonSchema): JsonSchema {
   return { ...schema, required: [schema["required"]].flat().filter((each) => each !== key) };

@@ -68,11 +68,10 @@ export function lifelineKinds(kinds: readonly ProbeKind[]): readonly ProbeKind[]
 
 const objectiveBase = {
   id: id("an objective's id").meta({
-    description: "Names the objective in reports. Optional in v2.",
+    description: "Names the objective in reports. Defaults to its kind, such as rto.",
   }),
   step: text().optional().meta({
-    description:
-      "Name of the drill step that it applies to. Defaults to every fault in v2, and to the first in v1.",
+    description: "Name of the drill step that it applies to. Defaults to every fault.",
   }),
   source: text().optional().meta({ description: "Where the limit comes from, such as an SLA." }),
 };

@@ -15,7 +15,7 @@ export const stepName = z
   .min(1)
   .max(120)
   .regex(/^[^\r\n]*$/, { error: "a step's name must be a single line" })
-  .meta({ description: "A unique name for the step. Optional in v2." });
+  .meta({ description: "A unique name for the step. Firedrill names a step that has none." });
 
 const HOLD =
   'a duration needs a unit, for example "20s" or "1m30s"; a hold may also be auto or until-recovered';
@@ -71,7 +71,7 @@ export const drillStep = memoize((drill: Drill) => {
     with: own.safeParse({}).success ? given.optional() : given,
     hold: holdField.optional().meta({
       description:
-        "How long the fault lasts. until-recovered waits until the service is steady again or its RTO has passed. auto does the same, but only on disposable clusters. The default is auto in v2 and 0s in v1.",
+        "How long the fault lasts. until-recovered waits until the service is steady again or its RTO has passed. auto does the same, but only on disposable clusters. The default is auto.",
       examples: ["20s"],
     }),
     minHold: duration()

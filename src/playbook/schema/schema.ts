@@ -10,8 +10,8 @@ import { canaries } from "./canaries.ts";
 import { id, slots, span, text } from "./fields.ts";
 import { target } from "./target.ts";
 
+/** Suites may have this version, but playbooks may not. */
 export const API_V1 = "firedrill.dev/v1";
-/** The same schema as v1, with safe defaults. */
 export const API_VERSION = "firedrill.dev/v2";
 const CADENCES = ["daily", "weekly", "monthly", "quarterly", "half-yearly", "yearly"] as const;
 const cadence = z
@@ -25,7 +25,9 @@ const metadata = z.strictObject({
   name: id("a playbook's name").meta({
     description: "Identifies the playbook in ledger and reports.",
   }),
-  title: text().meta({ description: "What happens, in a few words. Optional in v2." }),
+  title: text().meta({
+    description: "What happens, in a few words. Defaults to the title of its last drill.",
+  }),
   description: text()
     .optional()
     .meta({ description: "Why this outage is plausible, and which assumption it challenges." }),
@@ -106,25 +108,21 @@ const guards = z.strictObject({
 
 const after = z.strictObject({
   recoveredFor: span()
-    .prefault("5s")
+    .prefault("3s")
     .meta({
-      description:
-        "How long the service must stay healthy to count as recovered. Defaults to 3s in v2.",
+      description: "How long the service must stay healthy to count as recovered.",
       examples: ["5s"],
     }),
   recoverWithin: span()
     .prefault("2m")
     .meta({
       description:
-        "How long to wait for recovery. In v2 it defaults to 6m after a drill on nodes or workloads. It also caps the total `within` time of the final checks, but not their own timeouts.",
+        "How long to wait for recovery. The default rises to 6m after a drill on nodes or workloads. It also caps the total `within` time of the final checks, but not their own timeouts.",
       examples: ["2m"],
     }),
   soak: duration()
-    .prefault("5s")
-    .meta({
-      description: "How long to keep watching after recovery. Defaults to 3s in v2.",
-      examples: ["5s"],
-    }),
+    .prefault("3s")
+    .meta({ description: "How long to keep watching after recovery.", examples: ["5s"] }),
   expect: z
     .array(slots.expectation)
     .optional()
@@ -235,7 +233,7 @@ const spec = z.strictObject({
   }),
   probes: z.record(z.string(), slots.probe).default({}).meta({
     description:
-      "Probes that sample at a fixed rate throughout the drill, by id. In v2, false turns off a default probe.",
+      "Probes that sample at a fixed rate throughout the drill, by id. `false` turns off a default probe.",
   }),
   lifelines: z.record(z.string(), slots.lifeline).default({}).meta({
     description:
@@ -268,10 +266,7 @@ const spec = z.strictObject({
 
 /** The whole document, with unknowns in the slots. */
 export const playbookShape = z.strictObject({
-  apiVersion: z.enum([API_VERSION, API_V1]).meta({
-    description:
-      "Version of this format. v2 adds defaults for probes, checks, names, holds and undos.",
-  }),
+  apiVersion: z.literal(API_VERSION).meta({ description: "Version of this format." }),
   kind: z.literal("Playbook").meta({ description: "Kind of document." }),
   metadata: metadata.meta({ description: "The playbook's name and owner." }),
   spec: spec.meta({ description: "What is drilled, how it is measured, and what stops it." }),

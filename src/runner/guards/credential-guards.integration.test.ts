@@ -100,7 +100,7 @@ test("client certificate expiry is checked for the API and for etcd", async () =
 });
 
 test("plan and run refuse credentials that expire one second before the undo may end", async () => {
-  const text = `{ apiVersion: firedrill.dev/v1, kind: Playbook, metadata: { name: a, title: A }, spec: { method: [{ name: Crash, drill: crash }] } }`;
+  const text = `{ apiVersion: firedrill.dev/v2, kind: Playbook, metadata: { name: a, title: A }, spec: { method: [{ name: Crash, drill: crash }] } }`;
   const parsed = parsePlaybook(text, "a.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const memory = memoryTarget();

@@ -116,13 +116,11 @@ test.each<[string, object, object, string[]]>([
   ["not lost writes", { rpo: "1s" }, {}, []],
   ["not one that names its probe", { rto: "1m", probes: ["inner"] }, {}, []],
   ["not with a client beside it", { rto: "1m" }, { probes: withLimit({ rto: "1m" }).probes }, []],
-  ["not in v1, which the parser checks", { rto: "1m" }, { supplied: undefined }, []],
   ["not with sites, whose probes come later", { rto: "1m" }, { sites: [] }, []],
 ])("an objective needs a client's probe: %s", async (_name, limit, over, expected) => {
   const written = withLimit(limit);
   const playbook = {
     ...written,
-    supplied: {},
     probes: written.probes.slice(2),
     ...over,
   } as unknown as Playbook;

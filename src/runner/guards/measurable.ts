@@ -35,14 +35,9 @@ export async function checkMeasurable(
   ];
 }
 
-/** In v2, only the target shows whether any probe is left. */
-function findUnprobed({ supplied, sites, objectives, probes }: Playbook): readonly Reason[] {
-  if (
-    supplied === undefined ||
-    sites !== undefined ||
-    probes.some(({ type }) => isClientProbe(type))
-  )
-    return [];
+/** Only the target shows whether any supplied probe is left. */
+function findUnprobed({ sites, objectives, probes }: Playbook): readonly Reason[] {
+  if (sites !== undefined || probes.some(({ type }) => isClientProbe(type))) return [];
   return objectives
     .filter(
       (spec) => spec.probes.length === 0 && (isServiceRto(spec) || countsRequests(spec.promise)),

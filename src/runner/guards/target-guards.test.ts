@@ -1,5 +1,6 @@
 // A non-disposable cluster is drilled only with a playbook meant for it, a matching identity and a
 // saved plan.
+
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,6 +12,7 @@ import {
 } from "../../../test/support/memory-target.ts";
 import { mentions } from "../../../test/support/message-values.ts";
 import { smallRegistry } from "../../../test/support/small-registry.ts";
+import { withoutDefaults } from "../../../test/support/without-defaults.ts";
 import { createError } from "../../core/errors.ts";
 import type { Circumstances, Precautions } from "../../core/target/precautions.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
@@ -32,13 +34,13 @@ async function attempt(
     readonly precautions?: Precautions;
   } = {},
 ): Promise<{ readonly result: RunResult; readonly target: MemoryTarget; readonly ledger: string }> {
-  const text = `apiVersion: firedrill.dev/v1
+  const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: guarded, title: Guarded }
 spec:
 ${run.environments === undefined ? "" : `  environments: [${run.environments}]\n`}  guards: { allowQuorumLoss: true }
   method: [{ name: Crash, drill: crash }]
-`;
+`);
   const parsed = parsePlaybook(text, "guarded.yaml", smallRegistry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const target = memoryTarget({

@@ -74,17 +74,13 @@ export function maxHoldMs(playbook: Playbook, step: DrillStep): number {
   return Math.max(step.holdMs, Math.min(wantedMs, allowedMs));
 }
 
-/**
- * A planned step's goal and longest hold. A v1 step that uses neither feature gets no field, so
- * that its plan keeps its digest.
- */
+/** A planned step's goal and longest hold. */
 export function planHold(
   playbook: Playbook,
   step: DrillStep,
   goal: FaultGoal | undefined,
 ): Pick<PlannedStep, "goal" | "maxHoldMs"> {
-  if (goal === undefined || (playbook.supplied ?? step.goal ?? step.holdUntil) === undefined)
-    return {};
+  if (goal === undefined) return {};
   const longestMs = goal === "survive" ? maxHoldMs(playbook, step) : 0;
   return { goal, ...(longestMs > 0 && { maxHoldMs: longestMs }) };
 }

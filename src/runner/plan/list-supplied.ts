@@ -14,12 +14,11 @@ export function listSupplied(playbook: Playbook): Pick<Plan, "suppliedParts" | "
   const isConfirmed = method.some(
     (step) => step.kind === "drill" && step.holdUntil === "confirmed",
   );
-  const parts = [...(supplied?.parts ?? [])];
+  const parts = [...supplied.parts];
   if (isConfirmed) parts.push({ kind: "confirmation", upToMs: confirmMs(playbook) });
   for (const { probe, downForMs } of isStretched ? guards.stopWhen : [])
     parts.push({ kind: "guard", probe, downForMs });
-  for (const { watcher } of supplied?.unwatched ?? [])
-    parts.push({ kind: "unwatched", ...watcher });
+  for (const { watcher } of supplied.unwatched) parts.push({ kind: "unwatched", ...watcher });
   if (parts.length === 0) return {};
   return {
     suppliedParts: parts,
@@ -28,6 +27,6 @@ export function listSupplied(playbook: Playbook): Pick<Plan, "suppliedParts" | "
 }
 
 export function explainUnwatched({ supplied }: Playbook): Pick<Plan, "unwatched"> {
-  const unwatched = (supplied?.unwatched ?? []).map(({ withReason }) => messageText(withReason));
+  const unwatched = supplied.unwatched.map(({ withReason }) => messageText(withReason));
   return unwatched.length === 0 ? {} : { unwatched };
 }

@@ -12,7 +12,7 @@ import { planDigest } from "./digest.ts";
 import { maskPlan } from "./mask-plan.ts";
 import { makePlan } from "./plan.ts";
 
-const MIGRATION = `apiVersion: firedrill.dev/v1
+const MIGRATION = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: migration, title: Migration }
 spec:

@@ -2,6 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { mentions, reports } from "../../../test/support/message-values.ts";
 import { smallRegistry } from "../../../test/support/small-registry.ts";
+import { withoutDefaults } from "../../../test/support/without-defaults.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import type { Environment } from "../../core/target/environment.ts";
 import type { Connection, Target } from "../../core/target/target.ts";
@@ -19,13 +20,13 @@ const target = (environment: Environment) => ({
 });
 
 function playbook(measured: string): Playbook {
-  const text = `apiVersion: firedrill.dev/v1
+  const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: p, title: P }
 spec:
 ${measured}
   method: [{ name: Crash, drill: crash }]
-`;
+`);
   const parsed = parsePlaybook(text, "p.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   return parsed.playbook;

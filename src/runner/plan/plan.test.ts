@@ -8,7 +8,7 @@ import { renderPlan } from "../../report/plan-text.ts";
 import { planDigest } from "./digest.ts";
 import { makePlan } from "./plan.ts";
 
-const DRAIN = `apiVersion: firedrill.dev/v1
+const DRAIN = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: drain, title: Drain }
 spec:

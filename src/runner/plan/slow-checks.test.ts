@@ -4,13 +4,13 @@ import { loadRegistry } from "../../app/registry.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { makePlan } from "./plan.ts";
 
-async function planFault(version: string, timeout: string) {
-  const text = `apiVersion: firedrill.dev/${version}
+async function planFault(timeout: string, fields = "") {
+  const text = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: smoke, title: Smoke }
 spec:
   method:
-    - { name: Stop, drill: etcd-member-stop }
+    - { name: Stop, drill: etcd-member-stop${fields} }
     - { name: Smoke, check: [{ command: { argv: [smoke], timeout: ${timeout} } }] }
 `;
   const registry = await loadRegistry();
@@ -29,11 +29,11 @@ spec:
   };
 }
 
-test("v1 keeps its deadline, and warns of a check that may outlast it", async () => {
-  expect(await planFault("v1", "30s")).toEqual({ deadlineMs: 140_000, warns: false });
-  expect(await planFault("v1", "10m")).toEqual({ deadlineMs: 140_000, warns: true });
+test("a written deadline stays, and the plan warns of a check that may outlast it", async () => {
+  expect(await planFault("30s", ", deadline: 140s")).toEqual({ deadlineMs: 140_000, warns: false });
+  expect(await planFault("10m", ", deadline: 140s")).toEqual({ deadlineMs: 140_000, warns: true });
 });
 
-test("in v2 the deadline covers two polls of a slow check", async () => {
-  expect((await planFault("v2", "10m")).deadlineMs).toBeGreaterThan(1_200_000);
+test("the default deadline covers two polls of a slow check", async () => {
+  expect((await planFault("10m")).deadlineMs).toBeGreaterThan(1_200_000);
 });

@@ -1,5 +1,4 @@
-// Warns of checks that could outlast a fault's deadline. In v1, a fault's default deadline leaves
-// out the timeouts of later checks, because approved plans have that deadline in their digest.
+// Warns of checks that could outlast a fault's deadline.
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { checkTimeMs } from "../check.ts";
@@ -19,11 +18,10 @@ function timeUnderFault({ method }: Playbook, registry: Registry, index: number)
   return { holdsMs, checksMs };
 }
 
-/** The time that v2 adds to a fault's default deadline. A check that fails is polled twice. */
+/** The time that checks add to a fault's default deadline. A check that fails is polled twice. */
 export function slowChecksMs(playbook: Playbook, registry: Registry, index: number): number {
   const step = playbook.method[index];
-  if (playbook.supplied === undefined || step?.kind !== "drill" || step.deadlineMs !== null)
-    return 0;
+  if (step?.kind !== "drill" || step.deadlineMs !== null) return 0;
   return 2 * timeUnderFault(playbook, registry, index).checksMs;
 }
 

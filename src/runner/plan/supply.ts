@@ -1,4 +1,4 @@
-// Fits a playbook's defaults to its target: the probes and checks that v2 supplies, and on a real
+// Fits a playbook's defaults to its target: the supplied probes and checks, and on a real
 // cluster a guard for long faults. A probe or check that would need more permissions is left out,
 // and named.
 
@@ -95,7 +95,7 @@ async function addWatchers(
     objectives: objectives.length > 0 ? objectives : playbook.objectives,
     steadyState: [...playbook.steadyState, ...steadyState],
     after: { ...playbook.after, expect: [...expect, ...playbook.after.expect] },
-    supplied: { parts: [...(playbook.supplied?.parts ?? []), ...parts], unwatched },
+    supplied: { parts: [...playbook.supplied.parts, ...parts], unwatched },
   };
 }
 

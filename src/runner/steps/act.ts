@@ -89,13 +89,9 @@ async function performBreaks(
       evidence: seen[index] ?? null,
     }));
   } catch (error) {
-    const isChange = findTeamChange(breaks) !== undefined;
     // Half a change stays too, so the cluster's recovery from it has to be watched.
-    if (isChange) context.watch.injected();
-    // In a v1 playbook these remain errors, as they were released.
-    const findingCodes =
-      context.playbook.supplied === undefined && !isChange ? [] : drill.findingCodes;
-    if (!(error instanceof FiredrillError && findingCodes.includes(error.code))) throw error;
+    if (findTeamChange(breaks) !== undefined) context.watch.injected();
+    if (!(error instanceof FiredrillError && drill.findingCodes.includes(error.code))) throw error;
     noteFinding(context, prepared, error, null);
     throw recodeError("NOT_ACCOMPLISHED", error);
   }

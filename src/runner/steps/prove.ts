@@ -90,12 +90,11 @@ async function checkEffect(
   return proof;
 }
 
-/** Only a v2 playbook gives the cluster as long to react as its objectives allow. */
+/** Gives the cluster as long to react as the playbook's objectives allow. */
 function reactionTime(
   { playbook, plan }: StepContext,
   { step, index }: PreparedStep,
 ): Effect["reaction"] {
-  if (playbook.supplied === undefined) return undefined;
   const limitsMs = listServiceLimits(playbook, step).map(({ promise }) => promise.limitMs);
   return { limitMs: Math.max(0, ...limitsMs), maxWaitMs: plan.steps[index]?.maxHoldMs ?? 0 };
 }

@@ -1,8 +1,10 @@
 // Three members shared by a test file, and the state compared before and after its runners are
 // killed.
+
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { withoutDefaults } from "../../support/without-defaults.ts";
 import { type Cli, tempCli } from "./cli.ts";
 import { KILLED_HOLD } from "./killing.ts";
 import { readLabState } from "./read-state.ts";
@@ -100,10 +102,8 @@ export async function startEtcdLab(): Promise<EtcdLab> {
 }
 
 /** A playbook whose runner will be killed; `method` is the YAML of its steps. */
-export const killedPlaybook = (
-  name: string,
-  method: string,
-): string => `apiVersion: firedrill.dev/v1
+export const killedPlaybook = (name: string, method: string): string =>
+  withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ${name}, title: Killed while the fault is in }
 spec:
@@ -111,7 +111,7 @@ spec:
   guards: { allowQuorumLoss: true, allowDataLoss: true, maxUnavailableMembers: 3 }
   after: { recoveredFor: 1s, soak: 1s }
   method:
-${method}`;
+${method}`);
 
 /** A step whose hold no test waits for. */
 export const heldStep = (drill: string, parameters = ""): string =>

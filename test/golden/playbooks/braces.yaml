@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: p, title: P }
 spec:

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbok
 metadata:
   name: p

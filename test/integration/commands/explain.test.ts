@@ -18,7 +18,7 @@ import { invokeCli } from "../../support/run-cli.ts";
 
 const registry = await loadRegistry();
 const HEAD =
-  "apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n";
+  "apiVersion: firedrill.dev/v2\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n";
 const CRASH = "  method:\n    - { name: Kill, drill: etcd-member-crash }\n";
 const indented = (text: string | null): string => (text ?? "").replaceAll(/^/gm, "    ");
 

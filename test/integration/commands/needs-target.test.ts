@@ -16,7 +16,7 @@ writeFileSync(join(cwd, "book.md"), "# Repair\n\n## Start it\n\n```sh\ntouch ran
 
 function write(kind: string, spec: object): string {
   const file = `${kind}.yaml`;
-  const head = { apiVersion: "firedrill.dev/v1", kind, metadata: { name: "own", title: "Own" } };
+  const head = { apiVersion: "firedrill.dev/v2", kind, metadata: { name: "own", title: "Own" } };
   writeFileSync(join(cwd, file), JSON.stringify({ ...head, spec }, null, 1));
   return file;
 }

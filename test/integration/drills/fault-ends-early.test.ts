@@ -16,6 +16,7 @@ import { poll } from "../../../src/util/poll.ts";
 import { unlessAborted } from "../../../src/util/unless-aborted.ts";
 import { fakeKube } from "../../support/fake-kube.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
+import { withoutDefaults } from "../../support/without-defaults.ts";
 import { healthyDeployment } from "../../support/workloads.ts";
 
 const { signal } = new AbortController();
@@ -178,14 +179,14 @@ test.each([
       assertions: [awaitEnd],
       drills: drills.map((drill) => ({ ...drill, needs: [] })),
     };
-    const text = `apiVersion: firedrill.dev/v1
+    const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ended, title: Ended }
 spec:
   baseline: 0s
   after: { recoveredFor: 100ms, soak: 0s }
   method: [${method}]
-`;
+`);
     const parsed = parsePlaybook(text, "ended.yaml", registry, { set: {} });
     if ("problems" in parsed) throw new Error(JSON.stringify(parsed));
     const options = {

@@ -10,6 +10,7 @@ import { planDigest } from "../../../src/runner/plan/digest.ts";
 import { makePlan } from "../../../src/runner/plan/plan.ts";
 import { runPlaybook } from "../../../src/runner/run-playbook.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
+import { withoutDefaults } from "../../support/without-defaults.ts";
 
 const { signal } = new AbortController();
 const registry = {
@@ -19,14 +20,14 @@ const registry = {
 };
 
 function playbookWith(fields: string) {
-  const text = `apiVersion: firedrill.dev/v1
+  const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: lapsed, title: Lapsed }
 spec:
   baseline: 0s
   after: { recoveredFor: 100ms, soak: 0s }
   method: [{ name: Kill, drill: etcd-member-crash, with: { member: m1 }, ${fields} }]
-`;
+`);
   const parsed = parsePlaybook(text, "lapsed.yaml", registry, { set: {} });
   if ("problems" in parsed) throw new Error(JSON.stringify(parsed));
   return parsed.playbook;

@@ -1,4 +1,5 @@
 // A fault's impact on workloads, as shown in the plan, the verdict and an exercise's findings.
+
 import { expect, test, vi } from "vitest";
 import { assertions } from "../../../src/assertions/index.ts";
 import type { ObjectiveSpec } from "../../../src/core/objective.ts";
@@ -14,18 +15,19 @@ import { pod } from "../../support/fake-components.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
 import { printedRun } from "../../support/printed-run.ts";
 import { crashRun, intent, OLDEST_RULES, RTO_5S, row } from "../../support/synthetic-run.ts";
+import { withoutDefaults } from "../../support/without-defaults.ts";
 
 const { signal } = new AbortController();
 const registry = { drills, assertions, probes };
 
 function setUp(step: string) {
-  const text = `apiVersion: firedrill.dev/v1
+  const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: lose, title: Lose }
 spec:
   probes: { shop: { type: workload-ready, namespace: shop, kind: deployments } }
   method: [{ name: Lose, ${step} }]
-`;
+`);
   const parsed = parsePlaybook(text, "lose.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const target = memoryTarget({ kubernetes: "kubeadm" });

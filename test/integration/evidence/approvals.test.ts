@@ -22,6 +22,7 @@ import { type MemoryTarget, memoryTarget } from "../../support/memory-target.ts"
 import { missingPrograms, skipBecause } from "../../support/needs.ts";
 import { captureIo, invokeCli } from "../../support/run-cli.ts";
 import { smallRegistry } from "../../support/small-registry.ts";
+import { withoutDefaults } from "../../support/without-defaults.ts";
 
 const signal = new AbortController().signal;
 const HOUR = 3_600_000;
@@ -89,11 +90,11 @@ function publicKey(name: string): string {
 }
 
 function playbook(): RunOptions["playbook"] {
-  const text = `apiVersion: firedrill.dev/v1
+  const text = withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: approved, title: Approved }
 spec: { environments: [production], method: [{ name: Crash, drill: crash }] }
-`;
+`);
   const parsed = parsePlaybook(text, "approved.yaml", smallRegistry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   return parsed.playbook;

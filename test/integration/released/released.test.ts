@@ -1,5 +1,5 @@
 // This version can read everything that a released version stored: runs, ledgers, reviews, packs,
-// plans, keys, playbooks and targets.
+// plans, keys and targets. Its v1 playbooks are refused.
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -38,6 +38,13 @@ const archives = fileURLToPath(new URL("../../fixtures/released/", import.meta.u
 /** Original location of the archives' targets and reports. */
 const ORIGINAL_ROOT = "/srv/drills";
 const FORMATS = ["html", "md", "github", "junit", "ctrf", "oscal", "json", "csv"];
+
+/** Expects the command to refuse a v1 playbook, with a link to the upgrade step. */
+async function expectV1Refused(cwd: string, ...args: readonly string[]): Promise<void> {
+  const { code, out, err } = await invokeCli(cwd, ...args);
+  const advice = /make a new plan.*CHANGELOG\.md#move-a-v1-playbook-to-v2/s;
+  expect([code, (out + err).replaceAll(/\s+/g, " ")]).toEqual([2, expect.stringMatching(advice)]);
+}
 
 describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))("%s", (archive) => {
   const made = archive.replace(".tar.gz", "");
@@ -272,12 +279,10 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect((await cli("report", "pack", ...args)).out).toContain(`runs from ${quarter}`);
   });
 
-  test("keys, playbooks and the plan are read; a plan that was changed is refused", async () => {
+  test("keys and the plan are read; a v1 playbook and a changed plan are refused", async () => {
     await runOk("keys", "show", "test-run.key");
-    await runOk(
-      "validate",
-      ...["crash", "quorum", "refused"].map((name) => `playbooks/${name}.yaml`),
-    );
+    await expectV1Refused(cwd, "validate", "playbooks/crash.yaml");
+    await expectV1Refused(cwd, "run", "--plan", "plan.json", "playbooks/crash.yaml");
     expect(readPlanFile(captureIo(cwd).io, "plan.json")).toMatchObject({ plan: { seed: 7 } });
     writeFileSync(
       join(cwd, "plan.json"),
@@ -369,8 +374,8 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     },
   );
 
-  test("a runbook and its plan are read", async () => {
-    await runOk("validate", "playbooks/full.yaml", "playbooks/disk.yaml");
+  test("a runbook's plan is read, although its v1 playbook is refused", async () => {
+    await expectV1Refused(cwd, "validate", "playbooks/full.yaml");
     expect(await runOk("approve", "--show", "runbook-plan.json")).toContain("etcdctl alarm disarm");
   });
 
@@ -525,7 +530,7 @@ test.each(readdirSync(join(archives, "sites")))(
     }
     expect(fold(failover).verdict).toContain('from "standby" to "primary" in 24.6 s');
     expect(await invokeCli(cwd, "ledger", "verify")).toMatchObject({ code: 0 });
-    expect(await invokeCli(cwd, "validate", "playbooks")).toMatchObject({ code: 0 });
+    await expectV1Refused(cwd, "validate", "playbooks");
     expect(listActive(join(cwd, "home"))).toMatchObject([
       { run: open, sites: { params: { service: "shop/db" } } },
     ]);

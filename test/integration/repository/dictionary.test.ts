@@ -18,7 +18,7 @@ const { said, repeated, unreadable } = inSource;
 
 /** Commands, and problems with their input, print to a terminal only. */
 const OUTSIDE_REPORTS =
-  /^(?:features\/[^/]+\/)?(?:cli|api|playbook(?!\/v2))\/|^app\/|^features\/(?:fleet|offsite)\/(?!report\/)/;
+  /^(?:features\/[^/]+\/)?(?:cli|api|playbook(?!\/defaults))\/|^app\/|^features\/(?:fleet|offsite)\/(?!report\/)/;
 
 /** Each English text that needs a translation, with its origin. */
 const wanted = new Map([

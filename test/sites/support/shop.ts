@@ -127,7 +127,7 @@ export function openShop(folder: string) {
       return [
         cli.file(
           "own.yaml",
-          JSON.stringify({ apiVersion: "firedrill.dev/v1", kind: "Playbook", metadata, spec }),
+          JSON.stringify({ apiVersion: "firedrill.dev/v2", kind: "Playbook", metadata, spec }),
         ),
         ...SITES,
       ];

@@ -45,9 +45,9 @@ export async function plannedPlaybook(
     registry,
     resolvePlannedSet(set, false),
   );
-  return "playbook" in parsed
-    ? parsed
-    : { problem: say`${file}: ${parsed.problems.map(({ message }) => message).join("; ")}` };
+  if ("playbook" in parsed) return parsed;
+  const problems = parsed.problems.flatMap(({ message, hint }) => [message, hint ?? []].flat());
+  return { problem: say`${file}: ${problems.join("; ")}` };
 }
 
 function locatePlaybook({ cwd }: Io, file: string, planFile: string): string {

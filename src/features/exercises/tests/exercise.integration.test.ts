@@ -1,5 +1,6 @@
 // An exercise through the CLI, on an in-memory cluster. test/e2e/exercise.test.ts kills a real
 // runner.
+
 import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,6 +9,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type MemoryTarget, memoryTarget } from "../../../../test/support/memory-target.ts";
 import { needsPrograms } from "../../../../test/support/needs.ts";
 import { captureIo, invokeCli } from "../../../../test/support/run-cli.ts";
+import { withoutDefaults } from "../../../../test/support/without-defaults.ts";
 import type { Io } from "../../../app/io.ts";
 import { runCli } from "../../../cli/main.ts";
 import { createError } from "../../../core/errors.ts";
@@ -61,7 +63,7 @@ const write = (name: string, text: string) => writeFileSync(join(cwd, name), tex
 const playbook = (name: string, more = "") =>
   write(
     `${name}.yaml`,
-    `apiVersion: firedrill.dev/v1
+    withoutDefaults(`apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: ${name}, title: "Drill <${name}>", owner: storage }
 spec:
@@ -73,7 +75,7 @@ spec:
   after: { recoveredFor: 1ms, soak: 1ms }
   method: [{ name: Crash, drill: etcd-member-crash, with: { member: leader }, hold: "\${{ parameters.hold }}" }]
   ${more}
-`,
+`),
   );
 const suite = (playbooks: string) =>
   write(

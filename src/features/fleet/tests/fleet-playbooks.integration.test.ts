@@ -1,10 +1,12 @@
 // A fleet's pod runs its playbooks on an in-memory cluster. test/fleet has the same on real ones.
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type MemoryTarget, memoryTarget } from "../../../../test/support/memory-target.ts";
 import { captureIo, invokeCli } from "../../../../test/support/run-cli.ts";
+import { withoutDefaults } from "../../../../test/support/without-defaults.ts";
 import type { AutoUndo } from "../../../core/plan.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { readLedger } from "../../../evidence/ledger/read.ts";
@@ -53,8 +55,8 @@ vi.mock("../../../probes/client.ts", () => {
 vi.setConfig({ testTimeout: 120_000 });
 
 function write(name: string, kind: string, spec: string): void {
-  const text = `apiVersion: firedrill.dev/v1\nkind: ${kind}\nmetadata: { name: ${name}, title: ${name} }\nspec:${spec}`;
-  writeFileSync(join(cwd, `${name}.yaml`), text);
+  const text = `apiVersion: firedrill.dev/${kind === "Playbook" ? "v2" : "v1"}\nkind: ${kind}\nmetadata: { name: ${name}, title: ${name} }\nspec:${spec}`;
+  writeFileSync(join(cwd, `${name}.yaml`), kind === "Playbook" ? withoutDefaults(text) : text);
 }
 
 beforeEach(() => {

@@ -46,7 +46,7 @@ test.each([
   };
   const parsed = parsePlaybook(
     JSON.stringify({
-      apiVersion: "firedrill.dev/v1",
+      apiVersion: "firedrill.dev/v2",
       kind: "Playbook",
       metadata: { name: "p", title: "p" },
       spec,

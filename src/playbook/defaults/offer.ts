@@ -1,4 +1,4 @@
-// Completes a parsed v2 playbook with its undo steps, and with the default probes and checks that
+// Completes a parsed playbook with its undo steps, and with the default probes and checks that
 // the runner adds if they fit the target.
 
 import { findEndingStep, isHandedOver } from "../../core/ending-step.ts";
@@ -9,13 +9,13 @@ import { ownField, stableStringify } from "../../util/json.ts";
 import { type Filled, STEP_NAMES, takeName, watchesCluster } from "./fill.ts";
 import { KEYS_KEPT, standardChecks } from "./standard.ts";
 
-type Parts = Omit<Playbook, "file" | "sha256">;
+type Parts = Omit<Playbook, "file" | "sha256" | "supplied">;
 
 export function offerDefaults<P extends Parts>(
   playbook: P,
   { root, probes: added, required }: Filled,
   registry: Registry,
-): P {
+): P & Pick<Playbook, "supplied"> {
   const spec = ownField(root, "spec");
   const drills = registry.drills.filter(({ id }) =>
     playbook.method.some((step) => step.kind === "drill" && step.drill === id),
@@ -63,7 +63,7 @@ export function offerDefaults<P extends Parts>(
   };
 }
 
-/** In v1, `after.expect` replaces the steady state. In v2 it adds to it. */
+/** Adds the steady state to the final checks that the author wrote. */
 function recheckSteadyState({ steadyState, after }: Parts): Parts["after"] {
   const identify = ({ assertion, params }: Expectation): string =>
     stableStringify([assertion, params]);

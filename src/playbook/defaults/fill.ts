@@ -1,4 +1,4 @@
-// Fills in what a v2 author may leave out, before the one parser reads the document.
+// Fills in what an author may leave out, before the parser reads the document.
 // It only adds keys, so every problem keeps its place in the file.
 
 import type { Drill } from "../../core/drill.ts";
@@ -16,9 +16,9 @@ export interface Filled {
   readonly required: readonly string[];
 }
 
-export function fillDefaults(root: Raw, registry: Registry): Filled {
-  const { metadata, spec } = root;
-  if (!isObject(spec)) return { root, probes: [], required: [] };
+export function fillDefaults(root: unknown, registry: Registry): Filled {
+  const [metadata, spec] = [ownField(root, "metadata"), ownField(root, "spec")];
+  if (!isObject(root) || !isObject(spec)) return { root, probes: [], required: [] };
   const drills = listMaps(spec["method"]).flatMap((step) => findDrill(step, registry) ?? []);
   const written = spec["probes"] ?? {};
   const optional = new Set(
@@ -33,7 +33,10 @@ export function fillDefaults(root: Raw, registry: Registry): Filled {
     ...listNamedProbes([...limits, ...listMaps(spec["accept"])]),
   ]);
   const added = Object.entries({ ...STANDARD_PROBES, ...watchDeleted(spec, registry) }).filter(
-    ([id]) => wanted.has(id) && ownField(written, id) === undefined,
+    ([id, probe]) =>
+      wanted.has(id) &&
+      ownField(written, id) === undefined &&
+      registry.probes.some((kind) => kind.id === ownField(probe, "type")),
   );
   const recoverWithin = drills.some(({ watchers }) => watchers.includes("workloads")) ? "6m" : "2m";
   const filled = {
@@ -46,7 +49,7 @@ export function fillDefaults(root: Raw, registry: Registry): Filled {
       (step) => nameStep(step, registry),
     ),
     probes: isObject(written) ? Object.fromEntries([...fillProbes(written), ...added]) : written,
-    after: withDefaults(spec["after"] ?? {}, { recoveredFor: "3s", soak: "3s", recoverWithin }),
+    after: withDefaults(spec["after"] ?? {}, { recoverWithin }),
   };
   const title =
     drills.findLast(({ takesSnapshot }) => !takesSnapshot)?.title ??

@@ -1,4 +1,4 @@
-// The probes and checks that v2 supplies, written as an author would write them.
+// The probes and checks that Firedrill supplies, written as an author would write them.
 import type { Drill } from "../../core/drill.ts";
 import type { Expectation } from "../../core/playbook.ts";
 
