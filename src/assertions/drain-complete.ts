@@ -48,13 +48,11 @@ export const drainComplete = defineAssertion({
       verbs: ["list"],
       on: "services",
       purpose: say`see whether a pod on a drained node serves requests`,
-      optional: "recommended",
     },
     {
       verbs: ["get"],
       on: "jobs",
       purpose: say`see whether a drain ended a Job`,
-      optional: "recommended",
     },
   ],
   check: (context, { from }) =>

@@ -162,7 +162,7 @@ test("routes that were frozen beforehand are not checked, but their node's pods 
   expect(run.summary).toMatch(/^Some of the pods' connections to the API failed on w-1 /);
 });
 
-test("an older role runs the drill without the check", async () => {
+test("a role that doesn't allow the check refuses the run", async () => {
   const refused = async (accesses: readonly KubeAccess[]) =>
     accesses.filter(({ on, verb }) => on === "services" && verb === "create");
   const run = await drill(CRASH, {
@@ -171,9 +171,8 @@ test("an older role runs the drill without the check", async () => {
     traits: TIED,
     before: ({ target }) => ({ target: { ...target, permissions: { own: [], refused } } }),
   });
-  expect(run.outcome).toBe("passed");
-  expect(listSkipped(run)).toEqual([expect.stringContaining("may not create services")]);
-  expect(listEvents(run, "probe.skipped")).toEqual([]);
+  expect([run.outcome, listEvents(run, "step.intent")]).toEqual(["refused", []]);
+  expect(run.summary).toContain("may not create services");
 });
 
 test("a simulated node gets no pod", async () => {

@@ -1,8 +1,10 @@
 // A fault that ends before Kubernetes notices a silent node must not hide that node.
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { createError, type ErrorCode } from "../../src/core/errors.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
+import type { KubeAccess } from "../../src/core/kube/permission.ts";
 import { say } from "../../src/text/say.ts";
 import { at, drill, listEvents } from "./drill.ts";
 import type { Stage } from "./simulate.ts";
@@ -149,7 +151,18 @@ test.each([
   },
 );
 
-test("a missing right is only a note", async () => {
+test("a role that may not list the leases refuses the run", async () => {
+  const refused = async (accesses: readonly KubeAccess[]) =>
+    accesses.filter(({ verb, namespace }) => verb === "list" && namespace === "kube-node-lease");
+  const run = await drill("etcd/leader-stop", {
+    ...REAL,
+    before: ({ target }) => ({ target: { ...target, permissions: { own: [], refused } } }),
+  });
+  expect([run.outcome, listEvents(run, "step.intent")]).toEqual(["refused", []]);
+  expect(run.summary).toContain("may not list leases in namespace kube-node-lease");
+});
+
+test("a list that is forbidden only after the guards is a note", async () => {
   const run = await drill("etcd/leader-stop", {
     ...REAL,
     before: (stage) => failLeaseLists(stage, "KUBE_FORBIDDEN"),

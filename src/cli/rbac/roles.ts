@@ -30,10 +30,9 @@ export interface Roles {
 /** Open to every user through the built-in roles system:discovery and system:public-info-viewer. */
 const PUBLIC: ReadonlySet<string> = new Set(["/readyz", "/version", "/apis"]);
 
-/** Builds roles that grant exactly the required and the recommended permissions. */
+/** Builds roles that grant exactly the required permissions. */
 export function rolesFor(asked: readonly AskedPermission[]): Roles {
-  const granted = asked.flatMap(({ optional, ...each }) => (optional === true ? [] : [each]));
-  const accesses = mergeAccesses(granted).filter(({ access }) => !PUBLIC.has(access.on));
+  const accesses = mergeAccesses(asked).filter(({ access }) => !PUBLIC.has(access.on));
   const places = new Map<
     string,
     {

@@ -37,11 +37,8 @@ export interface Permission {
   readonly name?: string | undefined;
   /** As in "needs … to …": "evict pods". */
   readonly purpose: Message;
-  /**
-   * A run starts without it. `firedrill rbac` still grants a "recommended" one, which a check needs
-   * and older roles lack.
-   */
-  readonly optional?: true | "recommended";
+  /** A run starts without it, and `firedrill rbac` grants it only within a playbook's `namespaces`. */
+  readonly optional?: true;
   /** Only a fault of a node needs it, and a playbook with `namespaces` has none. */
   readonly forNodeFaults?: true;
 }

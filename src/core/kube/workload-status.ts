@@ -69,15 +69,15 @@ export function capByReadyPods(workload: WorkloadStatus, ready: ReadyPods | null
 }
 
 /**
- * The permission to count ready pods. New roles grant it only within a namespace, because a pod's
+ * The permission to count ready pods. Roles grant it only within a namespace, because a pod's
  * variables may be secret.
  */
 export function countPodsPermission(
   verbs: Permission["verbs"],
   namespace: string | undefined,
 ): Permission {
-  const optional = namespace === undefined ? true : "recommended";
-  return { verbs, on: "pods", namespace, purpose: say`see whether pods are ready`, optional };
+  const permission = { verbs, on: "pods", purpose: say`see whether pods are ready` } as const;
+  return namespace === undefined ? { ...permission, optional: true } : { ...permission, namespace };
 }
 
 export function isSystemNamespace(namespace = ""): boolean {

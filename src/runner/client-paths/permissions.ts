@@ -4,10 +4,7 @@ import { PROBING_POD_PERMISSIONS } from "../../probes/kinds/service.ts";
 import { say } from "../../text/say.ts";
 import { type AskedPermission, by, resolveNamespace } from "../guards/permissions.ts";
 
-/**
- * The permissions for checking pods' tokens, Service routes and DNS. Roles include these, but no
- * run is refused for lacking them.
- */
+/** The permissions for checking pods' tokens, Service routes and DNS. */
 export function clientPathPermissions({
   clientPaths,
   canaries,

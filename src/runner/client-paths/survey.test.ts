@@ -88,13 +88,10 @@ test("an API server is named for its node, or else for its address", async () =>
   ]);
 });
 
-const FORBIDDEN = { target: { permissions: { refused: async (asked: unknown) => asked } } };
-
-test.each([
-  ["NOTHING_PICKED", cluster([node("victim")])],
-  ["KUBE_FORBIDDEN", cluster([node("a")], FORBIDDEN)],
-])("nothing is checked without a node or the rights: %s", async (code, { survey }) => {
-  await expect(survey()).rejects.toMatchObject({ code });
+test("nothing is checked without a node", async () => {
+  await expect(cluster([node("victim")]).survey()).rejects.toMatchObject({
+    code: "NOTHING_PICKED",
+  });
 });
 
 test.each([

@@ -5,7 +5,6 @@ import { createError, errorAndAdvice, FiredrillError } from "../../core/errors.t
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isNodeReady } from "../../core/kube/node-status.ts";
 import type { EndpointSlice, Node } from "../../core/kube/objects.ts";
-import { mergeAccesses } from "../../core/kube/permission.ts";
 import { patientKube } from "../../core/patient-kube.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { repellingTaints } from "../../core/target/obstacles.ts";
@@ -16,9 +15,7 @@ import { say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
 import type { GuardFinding } from "../guards/finding.ts";
-import { describeRefused } from "../guards/permissions.ts";
 import { runsRealPods, type ServiceContext } from "../measuring/service-probes.ts";
-import { clientPathPermissions } from "./permissions.ts";
 
 const MAX_NODES = 10;
 
@@ -45,24 +42,19 @@ export interface Survey {
  * Returns the client of the cluster to check. Null if the playbook doesn't ask for the check, or
  * the target has no pods that could be clients.
  */
-export function findCheckedCluster({ playbook, target }: ServiceContext): KubeClient | null {
+export function findCheckedCluster({
+  playbook,
+  target,
+}: Pick<ServiceContext, "playbook" | "target">): KubeClient | null {
   return playbook.clientPaths !== undefined && runsRealPods(target) ? target.kube : null;
 }
 
 /** Picks the nodes and API servers. Throws if nothing can be checked. */
 export async function surveyCluster(
-  { playbook, target, plan }: ServiceContext,
+  { playbook, plan }: ServiceContext,
   kube: KubeClient,
   signal: AbortSignal,
 ): Promise<Survey> {
-  const asked = mergeAccesses(clientPathPermissions(playbook));
-  const [missing] = await describeRefused(asked, target, signal);
-  if (missing !== undefined)
-    throw createError(
-      "KUBE_FORBIDDEN",
-      say`the kubeconfig's user may not ${missing}`,
-      say`run "firedrill rbac" and apply the roles that it prints`,
-    );
   const { items } = await patientKube(kube).list<Node>("nodes", { cached: true }, signal);
   const down = new Set(plan.steps.flatMap(({ nodesDown = [] }) => nodesDown));
   const real = items.filter((node) => !isSimulated(node) && !down.has(node.metadata.name));

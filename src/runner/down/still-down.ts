@@ -49,7 +49,7 @@ export async function takeBaseline(run: Run, signal: AbortSignal): Promise<Basel
   if (kube === null || sites !== undefined) return null;
   try {
     const working = await retryRead(() => readWorking(kube, signal), signal);
-    const services = await readServicesIfAllowed(run, kube, signal);
+    const services = await retryRead(() => readServices(kube, signal), signal);
     const baseline = { sinceMs: wallNow().getTime(), working: [...working, ...services] };
     writeFileAtomic(workingFile(run.home, run.runId), JSON.stringify(baseline));
     return baseline;
@@ -57,21 +57,6 @@ export async function takeBaseline(run: Run, signal: AbortSignal): Promise<Basel
     signal.throwIfAborted();
     noteUnread(run, error);
     return null;
-  }
-}
-
-/** Roles from before 0.7 may not list Services. */
-async function readServicesIfAllowed(
-  { journal }: Run,
-  kube: KubeClient,
-  signal: AbortSignal,
-): Promise<Baseline["working"]> {
-  try {
-    return await retryRead(() => readServices(kube, signal), signal);
-  } catch (error) {
-    signal.throwIfAborted();
-    warn(journal, say`could not check whether Services keep their pods: ${errorSummary(error)}`);
-    return [];
   }
 }
 
@@ -152,13 +137,7 @@ function isRollingOut({ was, has, object }: Down): boolean {
 }
 
 function noteUnread({ journal }: Run, error: unknown): void {
-  warn(
-    journal,
-    say`could not check whether all workloads and nodes come back: ${errorSummary(error)}`,
-  );
-}
-
-function warn(journal: Run["journal"], text: Text): void {
+  const text = say`could not check whether all workloads and nodes come back: ${errorSummary(error)}`;
   appendIfPossible(journal, {
     type: "note",
     data: { kind: "warning", ...recordField("text", text) },

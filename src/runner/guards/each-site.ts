@@ -8,6 +8,9 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { featureGuards } from "../../features/joined/guards.ts";
 import { wrapReason } from "../../text/advised.ts";
 import { say } from "../../text/say.ts";
+import { clientPathPermissions } from "../client-paths/permissions.ts";
+import { findCheckedCluster } from "../client-paths/survey.ts";
+import { leasePermissions, watchesLeases } from "../node-leases/scope.ts";
 import { readCluster } from "../recheck.ts";
 import type { PlaybookContext } from "../surroundings.ts";
 import type { GuardFinding } from "./finding.ts";
@@ -76,6 +79,13 @@ export function checkSitePermissions(
   target: Target,
   signal: AbortSignal,
 ): Promise<Findings> {
+  // A team that is confined to its namespaces can't grant itself the nodes' leases.
+  const needsLeases =
+    playbook.namespaces === undefined && watchesLeases(playbook, registry, target);
+  const watching = [
+    ...(needsLeases ? leasePermissions(playbook, registry) : []),
+    ...(findCheckedCluster({ playbook, target }) === null ? [] : clientPathPermissions(playbook)),
+  ];
   return guardEachSite(playbook, target, (part) => {
     const shared = featureGuards.flatMap(
       (each) => each.listSharedProbes?.(playbook, part.site) ?? [],
@@ -85,6 +95,7 @@ export function checkSitePermissions(
       registry,
       part.target,
       signal,
+      watching,
     );
   });
 }

@@ -1,8 +1,10 @@
 // A run that would hit a permission error midway is refused before anything is broken.
+
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { playbookWith } from "../../../test/support/guarded.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
+import { withoutDefaults } from "../../../test/support/without-defaults.ts";
 import { assertions } from "../../assertions/index.ts";
 import { refusedAccesses } from "../../clients/kube/access-review.ts";
 import { formatAccess, mergeAccesses } from "../../core/kube/permission.ts";
@@ -17,8 +19,8 @@ const registry = { drills, assertions, probes };
 const { signal } = new AbortController();
 
 function playbook(spec: string) {
-  const text = `apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: p, title: P }\nspec:\n${spec}`;
-  const parsed = parsePlaybook(text, "p.yaml", registry, { set: {} });
+  const text = `apiVersion: firedrill.dev/v2\nkind: Playbook\nmetadata: { name: p, title: P }\nspec:\n${spec}`;
+  const parsed = parsePlaybook(withoutDefaults(text), "p.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   return parsed.playbook;
 }
@@ -106,6 +108,7 @@ test("each part of a playbook asks for its own permissions", () => {
 });
 
 const SERVICE = "  probes: { shop: { type: service, namespace: shop } }\n";
+const KILL = "  method: [{ drill: pod-kill, with: { namespace: web, selector: app=web } }]\n";
 const CANARIES = "  canaries: { namespace: drills }\n";
 
 test.each([
@@ -122,24 +125,26 @@ test.each([
   expect(listPermissions(spec)).toContain(access);
 });
 
-test.each([true, false])(
-  "only a required probe's permissions refuse a run (optional: %s)",
-  async (optional) => {
+test.each([
+  ["list events in every namespace", DRAIN],
+  ["list services in every namespace", DRAIN],
+  ["get jobs in every namespace", `${DRAIN}  after: { expect: [drain-complete: { from: d }] }\n`],
+  [
+    "list pods in namespace shop",
+    `${KILL}  steadyState: [workloads-available: { namespace: shop }]\n`,
+  ],
+  ["create pods in namespace firedrill-probes", SERVICE + DRAIN],
+])(
+  "a role that may not %s refuses the run, and says to apply the roles again",
+  async (access, spec) => {
     const refused = async (asked: Parameters<typeof refusedAccesses>[1]) =>
-      asked.filter(({ on }) => on === "services");
-    const probing = playbookWith({
-      probes: {
-        shop: { type: "service", namespace: "shop", ...(!optional && { service: "web" }) },
-      },
-    });
-    const given = [
-      probing,
-      registry,
-      { ...memoryTarget(), permissions: { own: [], refused } },
-      signal,
-    ] as const;
-    expect(await checkPermissions(...given)).toMatchObject([{ ok: optional }]);
-    expect(await missingPermissions(...given)).toHaveLength(1);
+      asked.filter((each) => formatAccess(each) === access);
+    const target = { ...memoryTarget({ lacks: ["etcd"] }), permissions: { own: [], refused } };
+    const [finding] = await checkPermissions(playbook(spec), registry, target, signal);
+    expect(finding?.ok).toBe(false);
+    expect(finding?.detail).toMatch(
+      new RegExp(`may not ${access}.*firedrill rbac.*apply them again`),
+    );
   },
 );
 
@@ -169,7 +174,7 @@ test("every run may check redundancy, and one that reaches etcd may compare the 
   expect((await withEtcd)?.[0]).toMatch(/watch caches.*rbac --ssh PLAYBOOK/);
 });
 
-test("roles cover the probes that v2 may supply, except one that writes", () => {
+test("roles cover the probes that Firedrill may supply, except one that writes", () => {
   const offered = ["api-read", "api-write"].map((type) => ({ type, params: {} }));
   const offering = {
     ...playbook(DRAIN),

@@ -24,7 +24,6 @@ import {
   stepExpectations,
 } from "../../core/playbook.ts";
 import { recordReason } from "../../core/records/recorded.ts";
-import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -42,14 +41,12 @@ const CAUSES: Permission = {
   verbs: ["list"],
   on: "events",
   purpose: say`see why pods are not created`,
-  optional: "recommended",
 };
 
 const SERVICES: Permission = {
   verbs: ["list"],
   on: "services",
   purpose: say`see whether Services keep their pods`,
-  optional: "recommended",
 };
 
 /**
@@ -96,7 +93,7 @@ export function requiredPermissions(
     (each) => resolveNamespace(each, canaries.namespace),
   );
   if (playbook.namespaces === undefined) return resolved;
-  // Permissions are optional for the sake of older roles, and no such role is confined.
+  // Most permissions are optional for being too wide, which they aren't within these namespaces.
   return confinePermissions(resolved, playbook.namespaces).map(
     ({ optional: _optional, ...each }) => each,
   );
@@ -175,22 +172,20 @@ export function resolveNamespace(
 
 /**
  * Checks that the API allows everything that the run, its effect check and its undo need, and lists
- * all that is missing.
+ * all that is missing. `watching` is what the run's own watchers need on this target.
  */
 export async function checkPermissions(
   playbook: Playbook,
   registry: Registry,
   target: Pick<Target, "permissions" | "capabilities">,
   signal: AbortSignal,
+  watching: readonly Permission[] = [],
 ): Promise<readonly GuardFinding[]> {
   if (target.permissions === undefined) return [];
   const etcd = target.capabilities.has("etcd");
-  const required = {
-    ...playbook,
-    probes: playbook.probes.filter((probe) => !isOptionalProbe(probe, registry)),
-  };
   const asked = mergeAccesses([
-    ...requiredPermissions(required, registry, etcd),
+    ...requiredPermissions(playbook, registry, etcd),
+    ...watching,
     ...target.permissions.own,
   ]);
   const missingTexts = await describeRefused(asked, target, signal);
@@ -200,14 +195,14 @@ export async function checkPermissions(
       ? say`the kubeconfig's user has all ${asked.length} permissions that the run and its undo need`
       : {
           what: say`the kubeconfig's user may not ${joinTexts(missingTexts, ";")}`,
-          advice: say`to print the roles that this playbook needs, run \`${command}\``,
+          advice: say`run \`${command}\` to print the roles that this playbook needs, and apply them again`,
         };
   return [
     { guard: "permissions", ok: missingTexts.length === 0, ...recordReason("detail", detail) },
   ];
 }
 
-/** Missing permissions, including those of optional probes. */
+/** Describes each permission that the playbook needs and the kubeconfig's user lacks. */
 export async function missingPermissions(
   playbook: Playbook,
   registry: Registry,
@@ -221,7 +216,7 @@ export async function missingPermissions(
   );
 }
 
-export async function describeRefused(
+async function describeRefused(
   asked: readonly ReasonedAccess<Permission>[],
   { permissions }: Pick<Target, "permissions">,
   signal: AbortSignal,

@@ -40,7 +40,6 @@ import { formatDuration } from "../../util/duration.ts";
 import type { Adapters } from "../adapters.ts";
 import type { GuardFinding } from "../guards/finding.ts";
 import { refuse } from "../guards/guards.ts";
-import { missingPermissions } from "../guards/permissions.ts";
 import { describeTeamRequests, limitRoutedRequests, refuseWrites } from "./team-requests.ts";
 
 /** Added to the longest fault, during which the API may be down. */
@@ -278,7 +277,7 @@ function isUnanswered(error: unknown): boolean {
 }
 
 async function readProbePlan(
-  { playbook, registry, target, plan }: ServiceContext,
+  { playbook, target, plan }: ServiceContext,
   probe: ProbeSpec,
   signal: AbortSignal,
 ): Promise<Planned> {
@@ -290,15 +289,6 @@ async function readProbePlan(
   const hit = new Set(plan.steps.flatMap(({ victims }) => victims));
   const destinations = await findDestinations(kube, params, hit, signal, playbook.workloads);
   refuseWrites(destinations.asked, target);
-  // The run's own check leaves optional probes out, so that roles from earlier versions keep
-  // working.
-  const missing = await missingPermissions(playbook, registry, target, signal);
-  if (missing.length > 0)
-    throw createError(
-      "KUBE_FORBIDDEN",
-      say`the kubeconfig's user may not ${joinTexts(missing.slice(0, 3), ";")}`,
-      say`run "firedrill rbac" and apply the roles that it prints`,
-    );
   await refuseTraffic(kube, params, signal);
   const zones = destinations.asked.some(({ isZonal }) => isZonal) ? "each" : params.zones;
   return {

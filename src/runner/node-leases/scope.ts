@@ -1,23 +1,36 @@
 // Decides during which faults a run watches the nodes' heartbeats (their leases), and which nodes
 // each fault is expected to silence.
 
+import { watchesWholeApplication } from "../../core/application/roles.ts";
 import { isHandedOver } from "../../core/ending-step.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
+import type { Target } from "../../core/target/target.ts";
 import { type ClusterView, memberMachine } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 
 export const LEASE_NAMESPACE = "kube-node-lease";
 
-/**
- * The permission to list the nodes' leases. Roles include it, but no run is refused for lacking it.
- */
+/** The permission to list the nodes' leases, if a fault could silence a node. */
 export function leasePermissions(playbook: Playbook, registry: Registry): readonly Permission[] {
   if (listRiskySteps(playbook, registry).size === 0) return [];
   const purpose = say`see whether nodes keep sending heartbeats`;
   return [{ verbs: ["list"], on: "leases", namespace: LEASE_NAMESPACE, purpose }];
+}
+
+export function watchesLeases(playbook: Playbook, registry: Registry, target: Target): boolean {
+  return (
+    target.kube !== null &&
+    listRiskySteps(playbook, registry).size > 0 &&
+    !testsOnlyApplication(playbook, target)
+  );
+}
+
+/** The nodes of such a cluster are not the team's, and waiting for their leases takes seconds. */
+function testsOnlyApplication({ probes }: Playbook, { environment }: Target): boolean {
+  return environment === "disposable" && probes.length > 0 && probes.every(watchesWholeApplication);
 }
 
 /** "unknown": a team's own command or runbook, which may stop any node. */

@@ -1,7 +1,6 @@
 // Watches the leases of nodes and leaders through a run. Kubernetes takes most of a minute to notice
 // a silent node, so a shorter fault would otherwise hide it.
 
-import { watchesWholeApplication } from "../../core/application/roles.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -18,7 +17,13 @@ import { findOnlyServer, listStayingNodes } from "./causes.ts";
 import { awaitsTakeOver, type Leader, listLeaders, updateLeader } from "./leaders.ts";
 import { pauseMs, pollLeases } from "./poll.ts";
 import { isOverdue, type LeaseReading } from "./renewals.ts";
-import { closesConnections, listRiskySteps, listServerNodes, listVictimNodes } from "./scope.ts";
+import {
+  closesConnections,
+  listRiskySteps,
+  listServerNodes,
+  listVictimNodes,
+  watchesLeases,
+} from "./scope.ts";
 import { trackWrites } from "./track-writes.ts";
 import { isGivenUp, isOpen, noteUndo, summarizeTrial, type Trial } from "./trial.ts";
 
@@ -64,7 +69,7 @@ export function watchNodeLeases(
 ): LeaseWatch | undefined {
   const { kube } = target;
   const risky = listRiskySteps(playbook, registry);
-  if (kube === null || risky.size === 0 || testsOnlyApplication(playbook, target)) return undefined;
+  if (kube === null || !watchesLeases(playbook, registry, target)) return undefined;
   const trials: Trial[] = [];
   /** A victim is a bystander of a later fault only if it has renewed since this time. */
   const hitAtMs = new Map<string, number>();
@@ -147,11 +152,6 @@ export function watchNodeLeases(
     },
     [Symbol.asyncDispose]: () => poller[Symbol.asyncDispose](),
   };
-}
-
-/** The nodes of such a cluster are not the team's, and waiting for their leases takes seconds. */
-function testsOnlyApplication({ probes }: Playbook, { environment }: Target): boolean {
-  return environment === "disposable" && probes.length > 0 && probes.every(watchesWholeApplication);
 }
 
 /** Returns whether it is known of every node if it renews its lease. */

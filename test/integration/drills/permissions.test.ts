@@ -250,8 +250,13 @@ describe("assertions", () => {
     "watch-fresh": [{ resources: ["pods"] }],
     "workloads-available": [{}, { namespace: "demo", kinds: ["deployments"] }],
   };
-  /** Requested only if the watch stays silent, which takes seconds to notice. */
-  const WATCH_FALLBACKS: Readonly<Record<string, readonly string[]>> = {
+  /** Calls that this cluster gives no occasion for. */
+  const RARE_CALLS: Readonly<Record<string, readonly string[]>> = {
+    // Only if an evicted pod is back on its node.
+    "drain-complete": ["list services in every namespace"],
+    // Only after a fault.
+    "workloads-available": ["list pods in namespace demo"],
+    // Only if the watch stays silent, which takes seconds to notice.
     "pod-schedulable": [`get pods in namespace ${RUN_NAMESPACE}`],
   };
   const cases = assertions.flatMap((assertion) =>
@@ -293,7 +298,7 @@ describe("assertions", () => {
         withoutNamespaces(kube.accesses),
       );
       expect(undeclared).toEqual([]);
-      expect(unused).toEqual(WATCH_FALLBACKS[id] ?? []);
+      expect(unused.filter((call) => RARE_CALLS[id]?.includes(call) !== true)).toEqual([]);
     },
   );
 });
