@@ -24,8 +24,11 @@ const registry = await loadRegistry();
 const SAVE = "{ name: Save, drill: etcd-snapshot }";
 const LAST = "{ name: Wait, hold: 1s }";
 
-async function read(from: string, { first = SAVE, last = LAST, file = "books/restore.yaml" } = {}) {
-  const text = `apiVersion: firedrill.dev/v1
+async function read(
+  from: string,
+  { first = SAVE, last = LAST, file = "books/restore.yaml", set = {} } = {},
+) {
+  const text = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata: { name: restore, title: Restore }
 spec:
@@ -33,9 +36,10 @@ spec:
     - ${first}
     - { name: Restore, drill: etcd-snapshot-restore, with: { from: ${from} } }
     - ${last}
+  parameters: { backup: { type: string, default: Save } }
 `;
   const checked = await withFiles(
-    parsePlaybook(text, file, registry, { set: {} }),
+    parsePlaybook(text, file, registry, { set }),
     dir,
     new AbortController().signal,
   );
@@ -44,13 +48,19 @@ spec:
   return restore?.kind === "drill" ? restore.with["from"] : undefined;
 }
 
-test("a file resolves against the playbook's folder, then the working directory; a step name is left unchanged", async () => {
+test("a file resolves against the playbook's folder; a step name is left unchanged", async () => {
   expect(await read("Save")).toBe("Save");
   expect(await read("beside.db")).toBe(join(dir, "books/beside.db"));
   expect(await read("both.db")).toBe(join(dir, "books/both.db"));
-  expect(await read("./started-here.db")).toBe(join(dir, "started-here.db"));
   expect(await read(join(dir, "books/beside.db"))).toBe(join(dir, "books/beside.db"));
   expect(await read("books/beside.db", { file: "<stdin>" })).toBe(join(dir, "books/beside.db"));
+});
+
+test("only a path from a parameter may start at the working directory", async () => {
+  const given = (backup: string) => read('"${{ parameters.backup }}"', { set: { backup } });
+  expect(await given("./started-here.db")).toBe(join(dir, "started-here.db"));
+  expect(await given("both.db")).toBe(join(dir, "books/both.db"));
+  expect(await read("./started-here.db")).toMatchObject([{ code: "unusable-file" }]);
 });
 
 test.each([

@@ -15,6 +15,9 @@ import { orUnknown } from "../../util/attempt.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 
+/** A playbook or a suite. */
+type PathOwner = Pick<Playbook, "file"> & Partial<Pick<Playbook, "parameters">>;
+
 /**
  * Returns the playbook with absolute file paths, or the problems with those files. Parse problems
  * are passed through.
@@ -40,14 +43,14 @@ export async function withFiles(
         step.kind,
       );
       const loaded = await loadStep(step, named, {
-        path: resolveFilePath(named.name, beside, cwd),
+        path: resolveFilePath(named.name, { ...playbook, file: beside }, cwd),
         cwd,
       });
       method[named.step] = loaded.step;
       problems.push(...loaded.problems);
       continue;
     }
-    const path = resolveFilePath(named.name, playbook.file, cwd);
+    const path = resolveFilePath(named.name, playbook, cwd);
     const problem = named.maybeLater ? null : await checkFile(named, path, signal);
     if (problem !== null) problems.push(problem);
     if (step?.kind === "drill")
@@ -59,13 +62,14 @@ export async function withFiles(
 
 /** Makes the paths in the target of a playbook or a suite absolute, and reports missing files. */
 export function withDeployPaths(
-  { target, file }: Pick<Playbook, "target" | "file">,
+  owner: PathOwner & Pick<Playbook, "target">,
   cwd: string,
   report: (finding: Finding) => void,
 ): Playbook["target"] {
+  const { target } = owner;
   if (target?.type !== "kind") return target;
   const find = (name: string, field: string, index: number): string => {
-    const path = resolveFilePath(name, file, cwd);
+    const path = resolveFilePath(name, owner, cwd);
     if (!existsSync(path))
       report({
         code: "unusable-file",
@@ -82,17 +86,15 @@ export function withDeployPaths(
       path: find(source.path, field, index),
       values: source.values.map((name) => find(name, field, index)),
     });
-  // The working directory comes first, because released playbooks rely on it.
-  const isBeside = /\.ya?ml$/.test(target.config) && !existsSync(resolve(cwd, target.config));
-  const config = isBeside
-    ? relative(cwd, resolveFilePath(target.config, file, cwd))
+  const config = /\.ya?ml$/.test(target.config)
+    ? relative(cwd, resolveFilePath(target.config, owner, cwd))
     : target.config;
   if (target.deploy === undefined) return { ...target, config };
   const sources = target.deploy.sources.map(locate("deploy"));
   const upgradeFrom = target.deploy.upgradeFrom?.map(locate("upgradeFrom"));
   const standIns = target.deploy.standIns?.map((name, index) => find(name, "standIns", index));
   const images = target.deploy.images.map((name) =>
-    name.endsWith(".tar") ? relative(cwd, resolveFilePath(name, file, cwd)) : name,
+    name.endsWith(".tar") ? relative(cwd, resolveFilePath(name, owner, cwd)) : name,
   );
   const paths = {
     sources,
@@ -104,13 +106,16 @@ export function withDeployPaths(
 }
 
 /**
- * Resolves a path relative to the playbook. Falls back to the working directory, which was the base
- * up to 0.1.0.
+ * Resolves a path relative to the file that holds it. A path from a parameter may also start at the
+ * working directory, where the user typed `--set`.
  */
-function resolveFilePath(name: string, playbook: string, cwd: string): string {
-  const folder = playbook === STDIN_FILE ? cwd : dirname(resolve(cwd, playbook));
-  const [besidePlaybook, inCwd] = [resolve(folder, name), resolve(cwd, name)];
-  return !existsSync(besidePlaybook) && existsSync(inCwd) ? inCwd : besidePlaybook;
+function resolveFilePath(name: string, { file, parameters = {} }: PathOwner, cwd: string): string {
+  const folder = file === STDIN_FILE ? cwd : dirname(resolve(cwd, file));
+  const [beside, inCwd] = [resolve(folder, name), resolve(cwd, name)];
+  const isParameter = Object.values(parameters).some(
+    ({ value }) => typeof value === "string" && value !== "" && name.startsWith(value),
+  );
+  return isParameter && !existsSync(beside) && existsSync(inCwd) ? inCwd : beside;
 }
 
 async function checkFile(
