@@ -118,7 +118,7 @@ function podIdentity(pod: Pod): string {
   return `${pod.metadata.uid ?? "?"} restarts ${restarts}`;
 }
 
-/** Decodes what `podIdentity` stores in a baseline. Released journals fix that format. */
+/** Decodes what `podIdentity` stores in a baseline. Stored journals fix that format. */
 function describeChange(name: string, was: string, is: string): Message {
   const [[oldUid, before], [uid, now]] = [was.split(" restarts "), is.split(" restarts ")];
   if (uid !== oldUid) return say`${name} was replaced`;

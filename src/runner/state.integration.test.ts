@@ -40,8 +40,8 @@ const runOf = (holder: typeof me): ActiveRun => ({
   target: { type: "local", name: "x", fingerprint, throwAway: false },
 });
 
-/** Locks as 0.1 and 0.2 do, with the file alone. */
-function lockAsReleased(holder: typeof me): void {
+/** Locks with the file alone. */
+function lockByFile(holder: typeof me): void {
   mkdirSync(join(home, "locks"));
   writeFileSync(join(home, "locks", `${fingerprint.slice(0, 32)}.lock`), JSON.stringify(holder));
 }
@@ -71,7 +71,7 @@ test(
 );
 
 test("a visible runner counts as alive without a kernel lock", () => {
-  lockAsReleased(me);
+  lockByFile(me);
   expect(isRunnerAlive(home, runOf(me))).toBe(true);
   expect(() => lockCluster(home, fingerprint, { ...me, run: "run-2" })).toThrow('run "run-1"');
 });
@@ -99,7 +99,7 @@ test("the lock is released at the end of its scope", () => {
 });
 
 test("a dead process's lock is taken over, even if its pid was reused", () => {
-  lockAsReleased({ ...me, startTime: "1" });
+  lockByFile({ ...me, startTime: "1" });
   expect(lockHolder(home, fingerprint)).toBeNull();
   using _taken = lockCluster(home, fingerprint, { ...me, run: "run-2" });
   expect(lockHolder(home, fingerprint)?.run).toBe("run-2");

@@ -38,7 +38,7 @@ export interface KeptSites {
 /** A run that has begun and not been closed. `recover` and `stop` find runs by this entry. */
 export interface ActiveRun extends Holder {
   readonly journal: string;
-  /** Absent for a run from another machine, and up to 0.7. */
+  /** Absent if this machine has no copy, as for a run from another machine. */
   readonly journalCopy?: string;
   readonly playbook: string;
   /** An exercise holds the cluster between its runs, and has nothing of its own to undo. */

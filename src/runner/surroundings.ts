@@ -163,8 +163,7 @@ export function withCommands(plan: Plan, drilled: PlaybookContext): Plan {
 
 /**
  * The playbook's folder, with two exceptions that use the starting folder: shipped playbooks, since
- * the user's files aren't in the installation, and, for backward compatibility, playbooks that name
- * a file found only there.
+ * the user's files aren't in the installation, and playbooks that name a file found only there.
  */
 function commandFolder({ file, method, steadyState, after }: Playbook, cwd: string): string {
   if (file.startsWith(SHIPPED_PREFIX)) return cwd;

@@ -63,7 +63,7 @@ export interface SavedPlan {
   readonly digest: string;
   readonly plan: Plan;
   readonly origin: PlanOrigin | null;
-  /** Absent in plans up to 0.6. */
+  /** Absent if the file doesn't say what it was planned for. */
   readonly request?: PlanRequest | undefined;
 }
 

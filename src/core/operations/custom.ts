@@ -12,10 +12,7 @@ const command = {
   timeoutMs: z.number().positive(),
   /** Use the kubeconfig of the shell that started the run instead of the target's. */
   inheritKubeconfig: z.literal(true).optional(),
-  /**
-   * Absent in older records, where the command inherits the environment of the process that
-   * runs it.
-   */
+  /** If absent, the command inherits the environment of the process that runs it. */
   surroundings: surroundingsSchema.optional(),
 };
 

@@ -59,7 +59,7 @@ export async function findNodeData(
   return writers.length === 0 ? undefined : { node, writers };
 }
 
-/** Null if they can't be read, as with a role that an earlier version printed. */
+/** Null if they can't be read, as with the roles of `firedrill rbac`, which leave them out. */
 async function listVolumes(
   kube: KubeClient,
   signal: AbortSignal,

@@ -4,7 +4,7 @@ import { LAYOUTS } from "./index.ts";
 import { serviceSchema } from "./keeper.ts";
 
 const machine = fakeNode("cp-1");
-/** The format stored by released versions. */
+/** The format that journals store. */
 const STORED = [
   '{"kind":"static-pod","manifest":"etcd.yaml"}',
   '{"kind":"unit","unit":"etcd.service","program":"/usr/bin/etcd"}',

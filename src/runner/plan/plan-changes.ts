@@ -89,7 +89,7 @@ function compareSteps(saved: PlannedStep, now: PlannedStep): readonly Message[] 
   ];
 }
 
-/** Other words for the same data don't count as a change. Plans up to 0.5 have only the words. */
+/** Other words for the same data don't count as a change. A saved plan may have only the words. */
 function isSameData(saved: unknown, now: unknown): boolean {
   return saved !== undefined && !differ(saved, now);
 }

@@ -62,8 +62,7 @@ export async function readReach(
     return { ...findReach(items, probes, fault), ...left };
   } catch (error) {
     signal.throwIfAborted();
-    // Roles printed by earlier versions may not allow this list, and their drills have to keep
-    // running.
+    // An earlier fault may keep the API down, and not every drill's role may list all pods.
     if (error instanceof FiredrillError) return { lost: [], isUnread: true, ...left };
     throw error;
   }

@@ -6,7 +6,7 @@ import { readState } from "./state-file.ts";
 import { readTargetFile } from "./target-file.ts";
 import { componentSpecs, kubernetesSchema } from "./target-kubernetes.ts";
 
-// Both as version 0.1.0 wrote them.
+// Stored files that lack the optional fields.
 const OLD_TARGET = {
   format: 1,
   name: "lab",

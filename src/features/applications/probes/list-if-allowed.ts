@@ -5,7 +5,7 @@ import { retryRead } from "../../../core/patient-read.ts";
 
 /**
  * Lists a resource that the cluster may lack or forbid. Returns an empty list if it is unknown, and
- * null if it is forbidden, as in an older role.
+ * null if it is forbidden.
  */
 export async function listIfAllowed<T extends KubeObject>(
   kube: Pick<KubeClient, "list">,

@@ -112,8 +112,8 @@ export function parseScan(text: string): NodeScan | null {
 }
 
 /**
- * Parses `DATA/.TAG`, or `DATA.TAG` from earlier versions, whose unfinished work has a suffix and
- * belongs to the same tag.
+ * Parses `DATA/.TAG`, or `DATA.TAG` where a whole data folder was set aside. Unfinished work has a
+ * suffix and belongs to the same tag.
  */
 function parseAsides(folders: readonly string[]): NodeScan["dataAsides"] {
   const found = new Map<string, string>();

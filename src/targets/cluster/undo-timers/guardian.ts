@@ -159,7 +159,7 @@ export function readRunner(file: string): ProcessId | null {
   }
 }
 
-/** A separate file, because earlier versions reject a record with extra fields. */
+/** A separate file, so that the runner never overwrites what the guardian writes to its record. */
 function runnerFile(file: string): string {
   return `${file}.runner`;
 }

@@ -76,7 +76,7 @@ async function sendRequest(
       ? (reply["code"] as ErrorCode)
       : "TARGET_UNREACHABLE";
   const hint = typeof reply["hint"] === "string" ? reply["hint"] : undefined;
-  // A version 0.1 supervisor sends only English text.
+  // The reply to a bad request or to an unexpected error has only English text.
   throw createError(
     code,
     storedMessage(reply["said"]) ?? say`${reply["message"]}`,

@@ -40,9 +40,7 @@ export interface SupervisorStatus {
   /** Kubernetes processes; empty without Kubernetes. */
   readonly components: readonly ProcessState[];
   readonly links: readonly LinkView[];
-  /**
-   * Undo timers. The key keeps its spelling, since a supervisor of an earlier release may answer.
-   */
+  /** Undo timers. The key keeps its spelling, because a supervisor outlives an update. */
   readonly deadMen: readonly UndoTimerState[];
 }
 

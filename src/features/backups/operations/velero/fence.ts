@@ -243,8 +243,8 @@ async function proveFence(
 }
 
 /**
- * Without list permission we cannot have created any policies. This lets the roles of 0.3.0 still
- * undo their runs.
+ * Without list permission we cannot have created any policies. This lets a role without it
+ * still undo its run.
  */
 async function listFences(labelSelector: string, kube: KubeClient, signal: AbortSignal) {
   const lists = ([BINDINGS, POLICIES] as const).map(async (resource) => {

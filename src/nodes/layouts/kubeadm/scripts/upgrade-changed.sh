@@ -2,7 +2,7 @@
 # shellcheck shell=sh
 
 __STAMPS__
-# Versions up to 0.4 recorded no stamps.
+# Without stamps, nothing shows that the files are unchanged.
 if [ ! -e "$1/stamps" ]; then echo changed; exit 0; fi
 before=$(cat "$1/stamps") && now=$(stamps "$2") || exit 1
 if [ "$now" = "$before" ]; then echo unchanged; else echo changed; fi

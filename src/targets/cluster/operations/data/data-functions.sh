@@ -8,7 +8,7 @@ fd_sync() { sync -f "$1" 2>/dev/null || sync; }
 fd_free_kib() { df -Pk "$1" | { read -r fd_line; read -r fd_a fd_b fd_c fd_free fd_rest; echo "$fd_free"; }; }
 # shellcheck disable=SC2034 # Unused names only skip fields.
 fd_used_kib() { du -sk "$1" | { read -r fd_used fd_rest; echo "$fd_used"; }; }
-# Earlier versions set the whole data folder aside, next to the original.
+# A run that recover undoes may have set the whole data folder aside, next to the original.
 fd_is_old() { [ -e "$fd_data.$1" ] || [ -e "$fd_data.$1.discarded" ]; }
 
 # k3s creates its folder before it joins, and founds a cluster unless that folder holds a log.
