@@ -155,7 +155,7 @@ function renderCleanup({ digestVersion, steps }: Plan): readonly string[] {
   ];
 }
 
-/** The defaults that v2 supplied, and the harm that the playbook accepts. */
+/** The defaults that Firedrill supplied, and the harm that the playbook accepts. */
 export function renderDefaults({
   supplied = [],
   unwatched = [],

@@ -3,7 +3,7 @@ import { probeTraits } from "../core/probe-traits.ts";
 import { listNames } from "../text/lists.ts";
 import { messageText, say, type Text } from "../text/say.ts";
 
-/** v2 supplies it beside "api-read", with the same type. */
+/** Firedrill supplies it beside "api-read", with the same type. */
 const API_CONNECT = "api-connect";
 
 interface Probe {

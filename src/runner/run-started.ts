@@ -80,10 +80,8 @@ export function runStarted(
       soakMs: playbook.after.soakMs,
     },
     stops: { maxDurationMs: playbook.guards.maxDurationMs, stopWhen: playbook.guards.stopWhen },
-    ...(playbook.supplied && {
-      apiVersion: "v2",
-      unwatched: playbook.supplied.unwatched.map(({ withReason }) => withReason),
-    }),
+    apiVersion: "v2",
+    unwatched: playbook.supplied.unwatched.map(({ withReason }) => withReason),
     ...(playbook.accept && { accept: playbook.accept }),
   };
 }

@@ -242,9 +242,7 @@ async function proveFence(
   );
 }
 
-/**
- * Without list permission we cannot have created any policies.
- */
+/** A role that may not list policies cannot have created any, so it can still undo its run. */
 async function listFences(labelSelector: string, kube: KubeClient, signal: AbortSignal) {
   const lists = ([BINDINGS, POLICIES] as const).map(async (resource) => {
     const items = await unlessRefused(
