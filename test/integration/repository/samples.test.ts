@@ -1,5 +1,5 @@
-// The unsigned sample reports must match what today's code renders from their journals. If stale, delete
-// each run's SHA256SUMS, run `firedrill report render` on it, then `firedrill report index` on each folder.
+// The unsigned sample reports must match what today's code renders from their journals. If stale, run
+// `firedrill report render` on each run, then `firedrill report index` on each folder.
 // A signed sample can't be rendered again, so it only has to verify. For new journals, run scripts/record-samples.ts.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
