@@ -121,7 +121,7 @@ test.each<[string, Partial<DataLedgerCheck>, Partial<typeof SENTINEL_OK>]>([
   ["etcd lost writes too", {}, { lost: 4 }],
   ["another database replicates asynchronously", { lost: 1, replication: "asynchronous" }, {}],
 ])("a database's loss gets its own advice, although %s", (_name, other, inEtcd) => {
-  const { findings = [] } = fold({}, [mayLose(0, "rows"), mayLose(9, "other")], {
+  const { findings } = fold({}, [mayLose(0, "rows"), mayLose(9, "other")], {
     data: { ...SENTINEL_OK, ...inEtcd },
     more: [dataLedgerChecked({ probe: "other", ...other }), dataLedgerChecked({ lost: 3 })],
   });

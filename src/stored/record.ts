@@ -1,5 +1,6 @@
 // Gives the run.json of another version the shape of today's record. Nothing here judges: the
 // outcome, the verdicts, the figures and the sentences stay as they were stored.
+import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { Finding } from "../core/records/finding.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { sentence } from "../text/layout.ts";
@@ -12,6 +13,7 @@ export type StoredRecord = Omit<RunRecord, "headline" | "findings"> &
   Partial<Pick<RunRecord, "headline" | "findings">>;
 
 const OUTCOME = /^(?:Passed|Failed|Inconclusive|Refused|Aborted|Error|Still broken): /i;
+const VERDICTS: Partial<Record<Outcome, Verdict>> = { passed: "met", failed: "missed" };
 
 export function upgradeRecord(stored: StoredRecord): RunRecord {
   return {
@@ -37,7 +39,7 @@ export function readHeadline({
 function listFindings(stored: StoredRecord): readonly Finding[] {
   const { outcome, leftBroken, objectives } = stored;
   const plain = { figure: null, limit: null, cause: null, next: null };
-  const verdict = outcome === "passed" ? "met" : outcome === "failed" ? "missed" : "inconclusive";
+  const verdict = VERDICTS[outcome] ?? "inconclusive";
   const lead = leftBroken ? "broken" : "step";
   return [
     { ...plain, kind: lead, subject: "Drill", what: readHeadline(stored), verdict },

@@ -174,8 +174,8 @@ describe("least privilege", needs(missing), () => {
     // Ignore add-ons that this cluster doesn't have.
     const idle = say(unused.map(({ access }) => access).filter(({ on }) => !on.includes(".")));
     // A run lists events only if a workload stays down.
-    const rare = [RENEWAL, "list events in every namespace"];
-    expect(idle.filter((each) => !rare.includes(each))).toEqual([]);
+    const rare = new Set([RENEWAL, "list events in every namespace"]);
+    expect(idle.filter((each) => !rare.has(each))).toEqual([]);
   });
 
   test("a run with too few permissions is refused before any change, naming all that are missing", async () => {

@@ -17,7 +17,7 @@ import {
 } from "./weaknesses.ts";
 
 function readLead(events: readonly RunEvent[]) {
-  const { outcome, verdict, findings = [] } = printedRun(events, { head: "", problem: null });
+  const { outcome, verdict, findings } = printedRun(events, { head: "", problem: null });
   return { outcome, headline: verdict, ...findLead(findings) };
 }
 
@@ -39,7 +39,7 @@ test.each([
   });
 });
 
-test("lost quorum comes before a node that is still down, but not in a stored run", async () => {
+test("lost quorum comes before a node that is still down", async () => {
   const { events } = await drill("etcd/leader-stop", FOLLOWERS_APART);
   const found = [{ name: "cp-2", what: "node cp-2 is still not ready" }];
   const down = events.map((event) =>
@@ -49,12 +49,6 @@ test("lost quorum comes before a node that is still down, but not in a stored ru
     kind: "down",
     what: expect.stringMatching(/^etcd lost its quorum .* Node cp-2 is still not ready\.$/),
   });
-  const stored = down.map((event) =>
-    event.type === "run.started"
-      ? { ...event, data: { ...event.data, rules: { ...event.data.rules, version: 5 } } }
-      : event,
-  );
-  expect(readLead(stored).what).toBe("Node cp-2 is still not ready.");
 });
 
 test("a second member that stops is named, and no link is blamed", async () => {
@@ -230,7 +224,7 @@ test("a passed restore names the control plane, and the watches that it can't se
     environment: "staging",
     isApproved: true,
   });
-  const { outcome, findings = [] } = printedRun(events, { head: "", problem: null });
+  const { outcome, findings } = printedRun(events, { head: "", problem: null });
   expect(outcome).toBe("passed");
   expect(findLead(findings)?.what).toMatch(/^The control plane recovered/);
   expect(findings.find(({ isAlwaysShown }) => isAlwaysShown)?.what).toMatch(
@@ -258,7 +252,7 @@ test.each([
 
 test("an outage that outlasts the undo is not called undone", async () => {
   const { events } = await drill("workloads/node-drain", STALE_UPSTREAM);
-  const { findings = [] } = printedRun(events, { head: "", problem: null });
+  const { findings } = printedRun(events, { head: "", problem: null });
   expect(findings.find(({ kind }) => kind === "fault")?.what).toMatch(
     /not over when the probes stopped\..* The fault itself was undone/,
   );

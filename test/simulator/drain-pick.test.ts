@@ -102,7 +102,7 @@ test.each([
           if (metadata.name === "cart") Object.assign(spec, { externalTrafficPolicy });
       },
     });
-    const { findings = [] } = printedRun(run.events, { head: "", problem: null });
+    const { findings } = printedRun(run.events, { head: "", problem: null });
     const notes = listEvents(run, "plan.resolved")[0]?.plan.steps[0]?.notes ?? [];
     expect([
       findings.some(({ what }) => what.includes("traffic from outside to demo/cart")),
@@ -123,7 +123,7 @@ test.each([
       if (type === "step.undone") markNew(world, name);
     },
   });
-  const { outcome, findings = [] } = printedRun(run.events, { head: "", problem: null });
+  const { outcome, findings } = printedRun(run.events, { head: "", problem: null });
   const note = findings.find(({ isAlwaysShown }) => isAlwaysShown);
   expect([outcome, note?.what, note?.next?.text]).toEqual([
     "passed",
@@ -143,7 +143,7 @@ test("a drain fails if it ends a Job, and says how to keep the Job alive", async
       if (type === "step.injected") world.cluster().kube.put("jobs", { metadata, status } as Pod);
     },
   });
-  const { outcome, findings = [] } = printedRun(run.events, { head: "", problem: null });
+  const { outcome, findings } = printedRun(run.events, { head: "", problem: null });
   expect([outcome, findings[0]?.what, findings[0]?.next?.text]).toEqual([
     "failed",
     expect.stringMatching(/made Job demo\/billing fail for good\.$/),

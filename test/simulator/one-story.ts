@@ -103,7 +103,7 @@ function checkLines({ record, notes }: Story): readonly string[] {
   return lines === faults || isFull ? [] : [`${faults} faults have ${lines} lines.`];
 }
 
-function listLines({ findings = [], faults = [] }: RunRecord) {
+function listLines({ findings, faults = [] }: RunRecord) {
   const lines = findings.filter(({ kind }) => kind === "fault");
   return faults.map(({ step }, index) => ({ step, line: lines[index]?.what ?? "" }));
 }

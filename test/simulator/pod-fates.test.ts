@@ -19,7 +19,7 @@ import {
 
 async function lead(name: string, scenario: Scenario) {
   const { events } = await drill(name, scenario);
-  const { outcome, verdict, findings = [] } = printedRun(events, { head: "", problem: null });
+  const { outcome, verdict, findings } = printedRun(events, { head: "", problem: null });
   return { outcome, headline: verdict, ...findLead(findings) };
 }
 

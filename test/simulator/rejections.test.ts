@@ -22,7 +22,7 @@ function read(events: readonly RunEvent[], change: Partial<ProbeError> = {}) {
   const changed = events.map((event) =>
     event.type === "probe.error" ? { ...event, data: { ...event.data, ...change } } : event,
   );
-  const { outcome, probeErrors, findings = [] } = printedRun(changed, { head: "", problem: null });
+  const { outcome, probeErrors, findings } = printedRun(changed, { head: "", problem: null });
   return {
     outcome,
     probeErrors,

@@ -31,12 +31,3 @@ test.each([
     expect(reasons.join(" ")).not.toMatch(/busy|stayed ready/);
   },
 );
-
-test("a stored run keeps its verdict", async () => {
-  const stored = (await stopApi("10s")).map((event) =>
-    event.type === "run.started"
-      ? { ...event, data: { ...event.data, rules: { ...event.data.rules, version: 5 } } }
-      : event,
-  );
-  expect(printedRun(stored, SEALED).objectives[0]?.verdict).toBe("missed");
-});

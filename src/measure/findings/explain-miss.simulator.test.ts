@@ -10,7 +10,7 @@ test("a drain that takes a Service's only pod names that as the cause", async ()
     traits: { podStartMs: 12_000 },
     prepare: (world) => addCart(world.cluster(), "deployments"),
   });
-  const { findings = [] } = printedRun(events, { head: "", problem: null });
+  const { findings } = printedRun(events, { head: "", problem: null });
   expect(findLead(findings)).toMatchObject({
     verdict: "missed",
     cause: "Likely cause: the fault took all ready pods of demo/cart (1 pod).",
@@ -26,6 +26,6 @@ test.each([
     set: { hold, rto: "5s" },
     traits: { replayMs: 3000 },
   });
-  const { findings = [] } = printedRun(events, { head: "", problem: null });
+  const { findings } = printedRun(events, { head: "", problem: null });
   expect(findLead(findings)?.next?.text).toContain(advice);
 });

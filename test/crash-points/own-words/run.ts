@@ -29,7 +29,7 @@ const attempts: readonly (readonly [string, Attempt])[] = [
 const decided = [];
 for (const [name, attempt] of attempts) {
   using run = await simulate(attempt[0], asStarted(...attempt));
-  const { findings = [] } = printedRun(run.events, { head: "", problem: null });
+  const { findings } = printedRun(run.events, { head: "", problem: null });
   decided.push({
     name,
     outcome: run.outcome,

@@ -104,7 +104,7 @@ function follow({ text, line, commands }: NextStep, [, scenario = {}]: Attempt):
 test.each(Object.entries({ ...DOUBTS, ...DISTURBED }))(
   "the next step settles: %s",
   async (name, attempt) => {
-    const { outcome, findings = [] } = await fold(attempt);
+    const { outcome, findings } = await fold(attempt);
     expect(["passed", "failed"]).not.toContain(outcome);
     const next = chooseNext(findings, outcome) as NextStep;
     const settled = await fold(follow(next, name in DISTURBED ? [attempt[0]] : attempt));

@@ -24,8 +24,8 @@ interface Document {
 const root = join(import.meta.dirname, "../../..");
 const registry = await loadRegistry();
 
-function readExample<Shape>({ example }: Explanation): Shape {
-  return parse(example ?? "") as Shape;
+function readExample({ example }: Explanation): unknown {
+  return parse(example ?? "");
 }
 
 function readWholePlaybook(drill: string): Document {
@@ -40,7 +40,7 @@ function findProblems(playbook: Document, changes: Fields): readonly string[] {
 }
 
 test.each(registry.drills)("the step of the drill $id validates", (drill) => {
-  const [example] = readExample<Fields[]>(explainDrill(drill));
+  const [example] = readExample(explainDrill(drill)) as Fields[];
   const playbook = readWholePlaybook(drill.id);
   const method = playbook.spec.method.map((step) =>
     step["drill"] === drill.id ? { ...step, with: example?.["with"] ?? {} } : step,
@@ -62,7 +62,7 @@ const OVERRIDES: Readonly<Record<string, Fields>> = {
 };
 
 test.each(healthyCases)("the example can be planned: %s", async (_name, its) => {
-  const [example] = readExample<{ with?: Fields }[]>(explainDrill(its.drill));
+  const [example] = readExample(explainDrill(its.drill)) as { with?: Fields }[];
   const bound = its.drill.bind({ ...example?.with, ...its.params, ...OVERRIDES[its.drill.id] });
   const state = await bound.prepare(contextFor(await makeTarget(its)));
   expect(() => bound.plan(state)).not.toThrow();
@@ -72,14 +72,14 @@ test.each(registry.assertions)("the assertion $id validates", (assertion) => {
   const method = [
     { name: "Take a snapshot", drill: "etcd-snapshot" },
     { name: "Drain a node", drill: "node-drain" },
-    { name: "Check", check: readExample<Fields[]>(explainAssertion(assertion)) },
+    { name: "Check", check: readExample(explainAssertion(assertion)) as Fields[] },
   ];
   expect(findProblems(readWholePlaybook("node-drain"), { method })).toEqual([]);
 });
 
 test.each(registry.probes)("the probe $id validates", (kind) => {
   const playbook = readWholePlaybook(kind.needs.includes("sites") ? "site-switch" : "node-drain");
-  const probes = readExample<Fields>(explainProbe(kind));
+  const probes = readExample(explainProbe(kind)) as Fields;
   expect(findProblems(playbook, { probes })).toEqual([]);
 });
 

@@ -108,9 +108,7 @@ describe("five workloads, one of which hangs after its store is drained", () => 
   test("a broken cluster comes first", async () => {
     const broken = finding("broken", "missed", "Node w-1 is still cut off.");
     const { end } = await printSuite(
-      edit(done, ({ findings = [] }, index) =>
-        index === 1 ? { findings: [broken, ...findings] } : {},
-      ),
+      edit(done, ({ findings }, index) => (index === 1 ? { findings: [broken, ...findings] } : {})),
     );
     expect(readHeadline(end)).toContain(broken.what);
     expect(readRow(end, "web")).toContain("until 98 s");
@@ -119,7 +117,7 @@ describe("five workloads, one of which hangs after its store is drained", () => 
   test("causes make room, but doubts, losses and what was not checked never do", async () => {
     const kept = [finding("doubt", "inconclusive", "A doubt."), finding("loss", null, "A loss.")];
     const { end } = await printSuite(
-      edit(done, ({ findings = [], workloads = [] }, index) => ({
+      edit(done, ({ findings, workloads = [] }, index) => ({
         findings: [...findings, ...(index === 0 ? kept : [])],
         notChecked: [{ kind: "data", names: ["demo/store"] }],
         workloads: workloads.map((each) => ({

@@ -106,7 +106,7 @@ test("a check that fails after an upgrade points to the worker whose command cha
   const events = run.events.map((event) =>
     event.type === "release.compared" ? { ...event, data: { ...event.data, edited } } : event,
   );
-  const { findings = [] } = printRecord(foldRun(events, { head: "", problem: null }));
+  const { findings } = printRecord(foldRun(events, { head: "", problem: null }));
   expect(findings.filter(({ subject }) => subject === "./smoke.sh")).toMatchObject([
     {
       verdict: "missed",

@@ -145,7 +145,7 @@ test("the fault's line times the same request as the headline", async () => {
     WEB,
     failWrites(SAMPLE.status5xx, (n) => n >= 10 && n < 55),
   );
-  const { findings = [] } = printRecord(foldRun(ended.events, { head: "", problem: null }));
+  const { findings } = printRecord(foldRun(ended.events, { head: "", problem: null }));
   expect(ended.outcome, ended.summary).toBe("passed");
   expect(findings.find(({ kind }) => kind === "fault")?.what).toContain(ended.row?.measured);
 });

@@ -28,9 +28,7 @@ export function printExercise(
   const isHidden = blind && state !== "finished" && !leftBroken;
   if (json) {
     const findings = rankFindings(
-      records.flatMap(({ run, findings: own = [] }) =>
-        own.map((each) => ({ run: run.run, ...each })),
-      ),
+      records.flatMap(({ run, findings: own }) => own.map((each) => ({ run: run.run, ...each }))),
     );
     io.stdout.write(
       `${messageJson({ type: "exercise", id, state, outcome, exitCode, dir, verdict, findings })}\n`,

@@ -159,7 +159,12 @@ test.each<[string, ObjectiveSpec, RunbookOptions, string]>([
     { ...NET_FIRED, more: otherFault(1000) },
     "met",
   ],
-  ["the RTO of the earlier fault", rto(60_000), { ...NET_FIRED, more: otherFault(1000) }, "met"],
+  [
+    "the RTO of the earlier fault",
+    rto(60_000, { step: "Other" }),
+    { ...NET_FIRED, more: otherFault(1000) },
+    "met",
+  ],
   [
     "a stop after the repair",
     rto(60_000, { step: "s1" }),

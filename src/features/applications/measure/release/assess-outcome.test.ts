@@ -35,7 +35,6 @@ test("a release that went through is always noted, and explains only its own eff
 test.each<[Parameters<typeof released>[1], string, string, string]>([
   [{ status: "stuck" }, "field is immutable", "rollout stuck", "Fix that object"],
   [{ status: "rejected" }, "the hook failed", "rejected", "Fix that object"],
-  [{ status: "rejected" }, "field is immutable", "rejected", "Keep that field"],
   [{ status: "rejected", isImmutable: true }, "no", "rejected", "Keep that field"],
   [
     { status: "rejected", isImmutable: false },
