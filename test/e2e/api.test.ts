@@ -50,7 +50,7 @@ test("bad playbooks and options are refused with their place", async () => {
   expect((await api.validate(["etcd/leader-crash", "bad.yaml"], here)).files).toHaveLength(2);
   expect(await api.validate("bad.yaml", here)).toMatchObject({
     ok: false,
-    problems: [{ code: "unknown-drill", line: 11 }],
+    problems: [{ code: "unknown-drill", line: FLAG.split("\n").findIndex((line) => line.includes("drill: command")) + 1 }],
   });
   await expect(api.run("bad.yaml", onLab)).rejects.toMatchObject({ code: "PLAYBOOK_INVALID" });
   const unset: object = { target: undefined };
@@ -72,7 +72,7 @@ test("bad playbooks and options are refused with their place", async () => {
 test("a saved plan runs only as planned, and its report verifies until it is changed", async () => {
   expect(await api.plan("flag.yaml", { ...onLab, out: "plan.json" })).toMatchObject({
     ok: true,
-    steps: [{ drill: "command" }],
+    steps: [{ drill: "command" }, { drill: null }],
   });
   expect(await api.run("flag.yaml", { ...held, plan: "plan.json" })).toMatchObject({
     ok: false,

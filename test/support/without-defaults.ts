@@ -40,7 +40,7 @@ export function withoutDefaults(text: string): string {
     addField(
       document,
       "accept",
-      unjudged.map((probe) => ({ probe, upTo: "1h", reason: "the test sets no limit" })),
+      unjudged.map((probe) => ({ probe, reason: "the test sets no limit" })),
     );
   for (const [index, step] of spec.method.entries())
     if ("drill" in step && !["hold", "healsWithin", "rise"].some((key) => key in step))

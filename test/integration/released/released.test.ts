@@ -170,7 +170,11 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     const before = readFolders();
     for (const run of [signed, recovered, ...exercises]) {
       const [page = ""] = (await runOk("report", "render", "--lang", "zh-CN", run)).split(/[:：]/);
-      expect(readFileSync(join(cwd, page), "utf8")).toContain('<html lang="zh-CN">');
+      const html = readFileSync(join(cwd, page), "utf8");
+      expect(html).toContain('<html lang="zh-CN">');
+      const links = html.match(/(?<=href=")\.\.\/[^"#]+/g) ?? [];
+      expect(links.length > 0).toBe(exercises.includes(run));
+      expect(links.filter((link) => !existsSync(join(cwd, dirname(page), link)))).toEqual([]);
     }
     expect(readFolders()).toEqual(before);
   });

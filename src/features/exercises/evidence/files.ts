@@ -7,7 +7,7 @@ import type { RunRecord } from "../../../core/records/record.ts";
 import type { Signer } from "../../../evidence/keys.ts";
 import { type Rerendered, readSealedDigests } from "../../../evidence/other-version.ts";
 import { createPrinter } from "../../../evidence/read-run.ts";
-import { reportPage, writeTranslated } from "../../../evidence/reports.ts";
+import { renderRun, reportPage, writeTranslated } from "../../../evidence/reports.ts";
 import { sealFiles } from "../../../evidence/seal.ts";
 import { BUNDLE_FILE, digestFile, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../../../evidence/sums.ts";
 import { readJournal } from "../../../journal/journal.ts";
@@ -169,7 +169,13 @@ export function rerenderStoredExercise(dir: string, language: Language): Rerende
   const read = exerciseReader(dir);
   const shown = read(language);
   requireRuns(dir, shown);
-  return { files: exerciseFiles(dir, language, read), verdict: shown.record.verdict };
+  // The exercise's page links to its runs' pages.
+  const runPages = [...shown.runs.keys()].map((run): [string, string] => [
+    join("..", basename(run), reportPage(language)),
+    renderRun(siblingRunDir(dir, run), "html", language),
+  ]);
+  const files = new Map([...exerciseFiles(dir, language, read), ...runPages]);
+  return { files, verdict: shown.record.verdict };
 }
 
 /** Sealed reports must not give way to incomplete ones. */
