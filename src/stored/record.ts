@@ -1,7 +1,7 @@
 // Gives the run.json of another version the shape of today's record. Nothing here judges: the
 // outcome, the verdicts, the figures and the sentences stay as they were stored.
 import type { Outcome, Verdict } from "../core/outcome.ts";
-import type { Finding } from "../core/records/finding.ts";
+import { type Finding, rankFindings } from "../core/records/finding.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { sentence } from "../text/layout.ts";
 import { messageText, say, type Text } from "../text/say.ts";
@@ -35,26 +35,29 @@ export function readHeadline({
   return headline ?? messageText(sentence(verdict.replace(OUTCOME, "")));
 }
 
-/** The stored verdict, followed by a row for each objective that was measured. */
+/** The stored verdict, followed by a row for each objective, the worst first. */
 function listFindings(stored: StoredRecord): readonly Finding[] {
   const { outcome, leftBroken, objectives } = stored;
   const plain = { figure: null, limit: null, cause: null, next: null };
   const verdict = VERDICTS[outcome] ?? "inconclusive";
   const lead = leftBroken ? "broken" : "step";
+  const seenFirst = objectives.toSorted((a, b) => Number(a.unseen ?? 0) - Number(b.unseen ?? 0));
+  const rows = seenFirst.map(
+    (each): Finding => ({
+      ...plain,
+      kind: each.spec.promise.kind.startsWith("rpo") ? "loss" : "limit",
+      objective: each.spec.id,
+      subject: each.spec.id,
+      what: each.because,
+      figure: each.measured,
+      // "RTO ≤ 5 s" has the limit "5 s".
+      limit: each.promise.replace(/^.*[≤≥] /, ""),
+      verdict: each.verdict,
+    }),
+  );
   return [
     { ...plain, kind: lead, subject: "Drill", what: readHeadline(stored), verdict },
-    ...objectives.map(
-      (each): Finding => ({
-        ...plain,
-        kind: each.spec.promise.kind.startsWith("rpo") ? "loss" : "limit",
-        objective: each.spec.id,
-        subject: each.spec.id,
-        what: each.because,
-        figure: each.measured,
-        limit: each.promise,
-        verdict: each.verdict,
-      }),
-    ),
+    ...rankFindings(rows),
   ];
 }
 

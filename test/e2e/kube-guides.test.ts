@@ -245,7 +245,7 @@ describe("the guides", needs(missing), () => {
     // The page skips a third drill, and adopts a finding, which takes a missed limit.
     await desk.shell("firedrill init --from workloads/dns-outage");
     const first =
-      "    - { playbook: ../playbooks/coredns-outage.yaml, set: { hold: 10s, rto: 3s } }\n";
+      "    - { playbook: ../playbooks/workloads/dns-outage.yaml, set: { hold: 10s, rto: 3s } }\n";
     desk.cli.file(
       "exercises/staging.yaml",
       desk.read("exercises/staging.yaml").replace("\n  playbooks:\n", `$&${first}`),

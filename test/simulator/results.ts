@@ -4,8 +4,13 @@ import { join } from "node:path";
 import type { RunEvent } from "../../src/core/records/event.ts";
 import type { RunRecord } from "../../src/core/records/record.ts";
 import { exerciseReader } from "../../src/features/exercises/evidence/files.ts";
-import { listExercises } from "../../src/features/exercises/journal/exercise-journal.ts";
+import {
+  listExercises,
+  readExercise,
+} from "../../src/features/exercises/journal/exercise-journal.ts";
+import { foldExercise } from "../../src/features/exercises/measure/fold.ts";
 import { exerciseDocument } from "../../src/features/exercises/report/document.ts";
+import { readJournal } from "../../src/journal/journal.ts";
 import type { ReportDocument } from "../../src/report/document/model.ts";
 import { documentText } from "../../src/report/document/text.ts";
 import { openRun } from "../../src/report/opening/one-run.ts";
@@ -230,8 +235,17 @@ async function showSuite(
 
 async function showExercise(language: Language): Promise<ShownResult> {
   const [dir = ""] = listExercises(join(import.meta.dirname, "../fixtures/recorded/exercise"));
+  // Today's page is wanted, and not the one of stored records.
+  const { events, head } = readExercise(dir);
+  const runs = new Map(
+    [...exerciseReader(dir)(language).runs.keys()].map((run) => {
+      const read = readJournal(join(dir, "..", run, "events.jsonl"));
+      return [run, printedRun(read.events, { ...read, language })];
+    }),
+  );
+  const record = foldExercise(events, head, runs);
   return {
-    document: exerciseDocument({ ...exerciseReader(dir)(language), review: null, language }),
+    document: exerciseDocument({ ...exerciseReader(dir)(language), record, runs, review: null }),
     language,
   };
 }

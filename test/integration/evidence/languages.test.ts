@@ -265,7 +265,9 @@ test("a Chinese page is written beside the signed English one, which stays uncha
     "report.zh-CN.md",
   );
   // Another version cannot distinguish an edit from its own wording, and reports that.
-  expect(inEnglish(verifyRun(run.dir, { ...sameVersion, version: "9.9.9" }))).toMatchObject({
+  expect(
+    inEnglish(verifyRun(run.dir, { ...sameVersion, keys: run.keys, version: "9.9.9" })),
+  ).toMatchObject({
     ok: false,
     unconfirmed: true,
     firstProblem: expect.stringContaining("wrote report.zh-CN.md, and no checked signature"),

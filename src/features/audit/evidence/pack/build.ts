@@ -3,7 +3,6 @@
 
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { digestResult } from "../../../../core/records/result-digest.ts";
 import { renderWithAliases } from "../../../../evidence/aliases.ts";
 import type { KnownKey } from "../../../../evidence/known-keys.ts";
 import {
@@ -18,6 +17,7 @@ import { readRunRecord } from "../../../../evidence/read-run.ts";
 import { digestFile, SUMS_FILE, sha256Sums } from "../../../../evidence/sums.ts";
 import { verifyFolder } from "../../../../evidence/verify/folder.ts";
 import { ledgerFile } from "../../../../journal/ledger.ts";
+import { digestResult } from "../../../../measure/fold/result-digest.ts";
 import { ENGLISH, isMessage, type Message, say, type Text } from "../../../../text/say.ts";
 import type { Period } from "../../../../util/period.ts";
 import { isWithin } from "../../../../util/period.ts";

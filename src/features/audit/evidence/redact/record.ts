@@ -1,7 +1,7 @@
 // Makes the run.json for a redacted copy of another version's run, which keeps its stored result.
 import type { RunRecord } from "../../../../core/records/record.ts";
-import { digestResult } from "../../../../core/records/result-digest.ts";
 import { createPrinter, readRunEvents } from "../../../../evidence/read-run.ts";
+import { digestResult } from "../../../../measure/fold/result-digest.ts";
 import { OUTCOME_WORD } from "../../../../measure/fold/verdict.ts";
 import { type StoredRecord, upgradeRecord } from "../../../../stored/record.ts";
 import { ENGLISH, messageText, say } from "../../../../text/say.ts";

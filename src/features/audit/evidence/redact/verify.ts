@@ -5,7 +5,6 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RunRecord } from "../../../../core/records/record.ts";
 import { isMarked } from "../../../../core/records/redaction-mark.ts";
-import { digestResult } from "../../../../core/records/result-digest.ts";
 import { judgeKey, type KnownKey } from "../../../../evidence/known-keys.ts";
 import { findOtherVersion } from "../../../../evidence/other-version.ts";
 import {
@@ -27,6 +26,7 @@ import { checkLedger, redactionCaveats } from "../../../../evidence/verify/ledge
 import { concludeChecks, LIMITS, type VerifyResult } from "../../../../evidence/verify/result.ts";
 import { checkStoredResult } from "../../../../evidence/verify/stored-result.ts";
 import type { TrustedInputs } from "../../../../evidence/verify/verifier.ts";
+import { digestResult } from "../../../../measure/fold/result-digest.ts";
 import { counted, type Message, say } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { version } from "../../../../util/version.ts";

@@ -1,5 +1,5 @@
+import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { sha256 } from "../../util/digest.ts";
-import type { ObjectiveResult, RunRecord } from "./record.ts";
 
 /** Digest of a run's outcome, verdicts and figures. They hold no name, so redaction keeps them. */
 export function digestResult({
