@@ -154,7 +154,7 @@ test("the action undoes the fault of a step that was killed", async () => {
   await using cli = tempCli();
   symlinkSync(root, join(cli.dir, "firedrill"));
   const lasting = flagPlaybook().replace("hold: 1s", "hold: 2m");
-  cli.file("flag.yaml", lasting.replace("spec:", "spec:\n  target: { type: local, members: 1 }"));
+  cli.file("flag.yaml", lasting.replace("type: local", "type: local, members: 1"));
   const inputs = { PLAYBOOKS: "flag.yaml", TARGET: "local", SET: "", REPORTS: cli.reports };
   const options = {
     cwd: cli.dir,
