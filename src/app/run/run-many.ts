@@ -10,6 +10,7 @@ import type { Target } from "../../core/target/target.ts";
 import type { TargetName, TargetOverrides } from "../../core/target/target-type.ts";
 import type { CountersignedPlan } from "../../evidence/approval/countersign.ts";
 import { featureApplicationRunners } from "../../features/joined/application-runners.ts";
+import { sawHarm } from "../../measure/harms/saw-harm.ts";
 import type { Progress } from "../../report/progress/progress.ts";
 import { needsApproval } from "../../runner/guards/approval-guards.ts";
 import type { Health } from "../../runner/health.ts";
@@ -52,7 +53,7 @@ export interface RunManyOptions extends Display, ReportOptions {
   /** A saved plan's seed takes precedence. */
   readonly seed?: number | undefined;
   readonly repeat?: number;
-  /** Retries an inconclusive run once. */
+  /** Retries an inconclusive run once, unless it saw harm. */
   readonly retry?: boolean;
   /** Id of the run being retried. */
   readonly retryOf?: string | undefined;
@@ -402,6 +403,7 @@ async function runWithRetry(...args: Parameters<typeof runOnce>): Promise<readon
   if (
     options.retry !== true ||
     first.exitCode !== EXIT.inconclusive ||
+    (first.record !== null && sawHarm(first.record)) ||
     makesChange(playbook, options.registry) ||
     (first.isOnce === true && first.record?.steps.length !== 0) ||
     !(await confirmHealthy(io, setting.target, progress)).healthy

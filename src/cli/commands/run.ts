@@ -93,7 +93,7 @@ export const help: CommandHelp = extendHelp({
     {
       flag: "retry",
       description:
-        "run an inconclusive playbook once more; both runs are kept, and the second counts",
+        "run an inconclusive playbook once more, unless it saw harm; both runs are kept, and the second counts",
     },
     {
       flag: "seed",

@@ -306,6 +306,8 @@ test.each([
 test("a failed run or a spent approval is never retried, and a broken cluster takes precedence", () => {
   expect(needsTry([attempt("2026-12-21", "failed", { exitCode: 130 })])).toBe(false);
   expect(roundExit([tries("inconclusive")], false)).toBe(6);
+  const harmed = tries("inconclusive").map((each) => ({ ...each, sawHarm: true }));
+  expect([roundExit([tries("inconclusive")], true), roundExit([harmed], true)]).toEqual([3, 6]);
   expect(
     roundExit([tries("inconclusive"), [attempt("2026-12-21", "error", { exitCode: 4 })]], true),
   ).toBe(4);

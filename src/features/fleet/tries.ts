@@ -42,12 +42,14 @@ export function findTries(
 
 /**
  * Whether a playbook should be tried again. A result or a refusal is final. So is a failure whose
- * runner died afterwards.
+ * runner died afterwards, and a run that saw harm.
  */
 export function needsTry(tries: readonly Attempt[]): boolean {
   return (
     tries.length < MAX_TRIES &&
-    !tries.some(({ exitCode, outcome }) => FINAL.has(exitCode) || outcome === "failed")
+    !tries.some(
+      ({ exitCode, outcome, sawHarm }) => FINAL.has(exitCode) || outcome === "failed" || sawHarm,
+    )
   );
 }
 

@@ -1,4 +1,5 @@
 // The attempts of a reports folder, as a bucket's records list them.
+
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { EXIT } from "../../core/outcome.ts";
@@ -6,8 +7,9 @@ import type { RunEvent } from "../../core/records/event.ts";
 import { historyName, lastingTarget } from "../../core/records/subject.ts";
 import { SUMS_FILE } from "../../evidence/sums.ts";
 import { type LedgerEntry, readChain } from "../../journal/ledger-chain.ts";
+import { sawHarm } from "../../measure/harms/saw-harm.ts";
 import { parseJson } from "../../util/json.ts";
-import { readSummary } from "../audit/evidence/run-summary.ts";
+import { readRecord, readSummary } from "../audit/evidence/run-summary.ts";
 import { listExercises, readExercise } from "../exercises/journal/exercise-journal.ts";
 import { type Attempt, subjectFields } from "./core/records/bucket-records.ts";
 
@@ -104,6 +106,9 @@ function runAttempt(
     hasFolder: started !== undefined,
     text: attemptText(summary, closed),
     ...backupFields(summary),
+    ...(summary !== null &&
+      closed?.exitCode === EXIT.inconclusive &&
+      sawHarm(readRecord(dir).record) && { sawHarm: true }),
     ...(isOpen && { openOn: targetIdentity(started.data) }),
     ...approvalFields(dir, first.run, started?.data),
   };

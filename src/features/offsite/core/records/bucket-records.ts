@@ -39,6 +39,8 @@ export const attemptShape = z.looseObject({
   exitCode: z.int().nullable(),
   /** It passed or failed, and nothing cut it short. */
   hasResult: z.boolean(),
+  /** It has no verdict, but saw harm that a second try would hide. */
+  sawHarm: z.boolean().optional(),
   hasFolder: z.boolean(),
   text: z.string(),
   restoredBackup: z.boolean().optional(),
