@@ -36,7 +36,7 @@ spec:
       drill: manual
       with:
         prompt: >-
-          etcd lost a member. Find the runbook for it without asking anybody, then answer with where it is. Answer "no" if you cannot find it.
+          etcd lost a member. Find the runbook for it without asking anybody, then say where it is.
         timeout: ${{ parameters.answerWithin }}
     - name: Bring the member back
       undo: Kill the leader

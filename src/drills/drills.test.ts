@@ -467,20 +467,16 @@ test("a command is not proved without an effect check, or if the check already h
   expect(checked.prove(seen(1), seen(0), {}, [])).toMatchObject({ proved: true });
 });
 
-test("a manual step is not proved if the operator declines", () => {
+test("only a yes proves a manual step", () => {
   const drill = bound("manual", { prompt: "Do it." });
   const proved = (answer: Json): boolean => drill.prove(null, null, {}, [answer]).proved;
-  expect(["done", "it is in the wiki", "note taken", { answer: "yes" }].map(proved)).toEqual([
+  expect(["y", "Yes, it is in the wiki", "是，在 wiki", { answer: "yes" }].map(proved)).toEqual([
     true,
     true,
     true,
     true,
   ]);
-  expect(["no", " N ", "skip", "", { answer: "Failed" }].map(proved)).toEqual([
-    false,
-    false,
-    false,
-    false,
-    false,
-  ]);
+  expect(
+    ["No, I cannot find it", " N ", "yesterday's is gone", "", { answer: "done" }].map(proved),
+  ).toEqual([false, false, false, false, false]);
 });

@@ -2,6 +2,7 @@
 
 import { basename } from "node:path";
 import { createError } from "../core/errors.ts";
+import { readYesOrNo } from "../core/operations/answer.ts";
 import { customOperations } from "../core/operations/custom.ts";
 import type { Op, OpOf } from "../core/operations/index.ts";
 import { type CommandAccess, commandPlace } from "../system/command-surroundings.ts";
@@ -21,6 +22,8 @@ export interface CustomContext extends CommandAccess {
   /** Prompts the operator and returns the answer; null if there is no operator. */
   readonly prompt: ((text: string, signal: AbortSignal) => Promise<string>) | null;
 }
+
+const HOW_TO_ANSWER = 'Begin with "yes" if it is done, or "no" if not. A note may follow.';
 
 /** These operations as part of a target's table. */
 export function customOps(context: CustomContext): Pick<OpTable, CustomOp["op"]> {
@@ -58,7 +61,11 @@ export async function performCustomOp(
     );
   }
   using budget = deadline(say`the operator's answer`, op.timeoutMs, signal);
-  return { text: op.text, answer: await prompt(op.text, budget.signal) };
+  let answer = await prompt(`${op.text} (${HOW_TO_ANSWER})`, budget.signal);
+  while (readYesOrNo(answer) === null) answer = await prompt(HOW_TO_ANSWER, budget.signal);
+  if (op.needsYes === true && readYesOrNo(answer) === false)
+    throw createError("OPERATION_FAILED", say`the person answered "${answer}"`);
+  return { text: op.text, answer };
 }
 
 /** The command line, or the prompt text. */

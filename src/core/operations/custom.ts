@@ -36,7 +36,11 @@ export const customOperations = [
   operation("manual.prompt", {
     role: "prompt",
     afterRepair: "harmless",
-    data: { text: z.string(), timeoutMs: z.number().positive() },
+    data: {
+      text: z.string(),
+      timeoutMs: z.number().positive(),
+      needsYes: z.literal(true).optional(),
+    },
     permissions: null,
   }),
   /** A team's own change. It holds its rollback, so that a plan's digest covers both. */

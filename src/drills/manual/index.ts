@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
+import { readYesOrNo } from "../../core/operations/answer.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
@@ -34,7 +35,8 @@ export const manual = defineDrill({
       ),
     timeout: duration().prefault("30m").describe("Time limit for the response."),
   }),
-  effect: "The person answered, and the answer is not a refusal (no, skip, failed).",
+  effect:
+    "The person's answer begins with yes. Firedrill asks again until it begins with yes or no.",
   undoes: "Asks the person to undo the step, if the playbook has a prompt for that.",
   proveAfter: "break",
   proves: "event",
@@ -42,7 +44,10 @@ export const manual = defineDrill({
   plan: (_state, { prompt, undo, takesDown, timeout }) => ({
     breaks: [{ op: "manual.prompt", text: prompt, timeoutMs: timeout }],
     recovers: [],
-    undo: undo === undefined ? [] : [{ op: "manual.prompt", text: undo, timeoutMs: timeout }],
+    undo:
+      undo === undefined
+        ? []
+        : [{ op: "manual.prompt", text: undo, timeoutMs: timeout, needsYes: true }],
     cleanup: [],
     membersDown: takesDown,
   }),
@@ -50,7 +55,7 @@ export const manual = defineDrill({
   prove: (_before, _after, _state, evidence) => {
     const answer = extractAnswer(evidence[0]);
     if (answer === undefined || answer === "") return unproved(say`no reply`);
-    const refused = /^(no?|skip(ped)?|fail(ed)?|abort(ed)?)$/i.test(answer);
+    const refused = readYesOrNo(answer) !== true;
     return {
       proved: !refused,
       ...recordField(

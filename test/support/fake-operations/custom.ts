@@ -19,7 +19,7 @@ export const customFakes: Fakes<typeof customOperations> = {
   },
   "change.check": () => ({ exitCode: 0 }),
   "change.rollBack": () => ({ exitCode: 0 }),
-  "manual.prompt": () => ({ answer: "done" }),
+  "manual.prompt": () => ({ answer: "yes" }),
 };
 
 /** Gives the Deployment web a new pod template. */
