@@ -339,7 +339,8 @@ describe("ledger verify", () => {
     expect((await run(verify, "--since", "2099-01-01")).code).toBe(0);
     expect((await run(verify, "--since", "yesterday")).code).toBe("USAGE");
     rmSync(join(cwd, "reports", second), { recursive: true });
-    expect(await run(verify)).toMatchObject({
+    expect((await run(verify)).code).toBe(3);
+    expect(await run(verify, "reports/ledger.jsonl")).toMatchObject({
       code: 0,
       out: expect.stringContaining("only its chain"),
     });

@@ -15,20 +15,22 @@ export interface LedgerOptions {
   readonly head?: string | undefined;
   /** The first day, as YYYY-MM-DD, whose attempts must still have their folders. */
   readonly since?: string | undefined;
+  /** The user named the ledger's file, so it may be a copy without any of its runs. */
+  readonly mayStandAlone?: boolean;
 }
 
 /** Checks a ledger file against the run folders in `reportsDir`. */
 export function checkLedger(
   file: string,
   reportsDir: string,
-  { head, since = "" }: LedgerOptions,
+  { head, since = "", mayStandAlone = false }: LedgerOptions,
 ): LedgerChecked {
   const ledger = readLedgerFile(file);
   const anchors = readAnchors(reportsDir, isRedactedLedger(file));
   const { problems, open, withoutFolder } = checkAgainstRuns(ledger, anchors);
   const all = [...ledger.problems, ...problems, ...headProblem(ledger, head)];
   const period = readPackPeriod(reportsDir);
-  const hasFolders = anchors.runs.length > 0 || period !== null;
+  const hasFolders = !mayStandAlone || anchors.runs.length > 0 || period !== null;
   const groups = Map.groupBy(hasFolders ? withoutFolder : [], ({ startedAt }) => {
     if (period !== null && !isWithin(period, startedAt)) return "outside";
     return startedAt < since ? "earlier" : "missing";

@@ -79,10 +79,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const place = name === undefined ? resolveReportsDir(io, reports) : resolve(io.cwd, name);
   const { ledgerToRead } = await import("../../../evidence/ledger/read.ts");
   const isDownloaded = ledgerToRead(dirname(place)) === place;
-  const file =
-    existsSync(place) && statSync(place).isDirectory() && !isDownloaded
-      ? ledgerToRead(place)
-      : place;
+  const isFolder = existsSync(place) && statSync(place).isDirectory() && !isDownloaded;
+  const file = isFolder ? ledgerToRead(place) : place;
   const missing = createError(
     "RUN_UNKNOWN",
     say`there is no ledger at "${relative(io.cwd, file)}"`,
@@ -94,7 +92,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const checked = checkLedger(
     file,
     reports === undefined ? dirname(file) : resolve(io.cwd, reports),
-    { head: options.text("head"), since },
+    { head: options.text("head"), since, mayStandAlone: !isFolder && reports === undefined },
   );
   // An empty file proves nothing.
   if (checked.ok && checked.lines === 0) throw missing;
