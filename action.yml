@@ -248,11 +248,11 @@ runs:
         name: logs-${{ inputs.artifact }}
         path: ${{ runner.temp }}/firedrill-logs
         if-no-files-found: ignore
-    - if: always() && inputs.artifact != '' && !contains(inputs.reports, '://')
+    - if: always() && inputs.artifact != '' && (!contains(inputs.reports, '://') || steps.drill.outputs.unsent != '')
       uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
-        path: ${{ inputs.reports }}
+        path: ${{ steps.drill.outputs.unsent || inputs.reports }}
 
     # Only its own programs are linked, because its folder may hold others that the job has replaced.
     - name: Give the job its own Node back

@@ -150,7 +150,8 @@ function toRunResult({ result, bucketUrl, unsent }: Uploaded<Ran>): Api.RunResul
   const worst = done.findLast((each) => each.exitCode === runsExit(done));
   if (worst === undefined) throw new Error("a playbook ran without a result");
   const { runId: id, outcome, reasons, record, dir } = worst;
-  const exitCode = worstExit([worst.exitCode, compared?.exitCode ?? EXIT.passed]);
+  const judged = worstExit([worst.exitCode, compared?.exitCode ?? EXIT.passed]);
+  const exitCode = judged === EXIT.passed && unsent !== null ? EXIT.inconclusive : judged;
   const comparison = compared === null ? null : compared.describe(bucketUrl);
   const workloads = done
     .filter(({ isRetried }) => isRetried !== true)
@@ -164,7 +165,7 @@ function toRunResult({ result, bucketUrl, unsent }: Uploaded<Ran>): Api.RunResul
     outcome,
     leftBroken: exitCode === EXIT.leftBroken,
     exitCode,
-    summary: comparison !== null && exitCode !== worst.exitCode ? comparison.summary : summary,
+    summary: comparison !== null && judged !== worst.exitCode ? comparison.summary : summary,
     objectives:
       record?.objectives.map(({ spec, verdict, measured }) => ({
         id: spec.id,

@@ -50,7 +50,12 @@ test("bad playbooks and options are refused with their place", async () => {
   expect((await api.validate(["etcd/leader-crash", "bad.yaml"], here)).files).toHaveLength(2);
   expect(await api.validate("bad.yaml", here)).toMatchObject({
     ok: false,
-    problems: [{ code: "unknown-drill", line: FLAG.split("\n").findIndex((line) => line.includes("drill: command")) + 1 }],
+    problems: [
+      {
+        code: "unknown-drill",
+        line: FLAG.split("\n").findIndex((line) => line.includes("drill: command")) + 1,
+      },
+    ],
   });
   await expect(api.run("bad.yaml", onLab)).rejects.toMatchObject({ code: "PLAYBOOK_INVALID" });
   const unset: object = { target: undefined };
@@ -106,7 +111,7 @@ test("a run whose login expires says so, and names its report on this machine", 
     if (type === "step.injected") bucket.trouble = () => [400, "ExpiredToken"];
   };
   const env = { ...cli.env, ...bucket.env };
-  const { report, unsent } = await api.run("flag.yaml", {
+  const { ok, report, unsent } = await api.run("flag.yaml", {
     ...onLab,
     env,
     reports: bucket.url,
@@ -115,7 +120,8 @@ test("a run whose login expires says so, and names its report on this machine", 
   const isHere = existsSync(join(report ?? "", "report.html"));
   // A later `recover` would try to send it, without this bucket's endpoint.
   rmSync(join(cli.home, "outbox"), { recursive: true });
-  expect([unsent, isHere]).toEqual([
+  expect([ok, unsent, isHere]).toEqual([
+    false,
     expect.stringMatching(/ExpiredToken.*firedrill report send/),
     true,
   ]);

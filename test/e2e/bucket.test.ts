@@ -26,7 +26,7 @@ test("the undo reaches the bucket before the fault, and a later bucket failure d
     ["run", "--json", "--members", "1", cli.file("flag.yaml", flagPlaybook())],
     options,
   );
-  expect(ran.code, ran.stdout + ran.stderr).toBe(0);
+  expect(ran.code, ran.stdout + ran.stderr).toBe(3);
   expect(beforeFault).toContain('"type":"step.intent"');
   expect(ran.stderr).toContain("not in the bucket yet");
   const unsent = JSON.parse(ran.stdout.trim().split("\n").at(-1) ?? "") as { readonly dir: string };

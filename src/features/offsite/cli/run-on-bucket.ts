@@ -1,7 +1,9 @@
 // Runs a command that works on folders against a bucket.
 
+import { appendFileSync } from "node:fs";
 import type { Io } from "../../../app/io.ts";
 import { type Command, parseOptions } from "../../../cli/command.ts";
+import { EXIT } from "../../../core/outcome.ts";
 import { RUN_ADDRESS } from "../../../util/files/bucket-address.ts";
 import { openBucket } from "../../buckets/clients/bucket.ts";
 import { asBucket, readFromBucket } from "../app/read-from-bucket.ts";
@@ -29,12 +31,21 @@ export async function runOnBucket(
     return command.run(withoutCluster(there), inner);
   };
   if ("reads" in use) return await readFromBucket(io, bucket, use.reads, run);
-  const onUnsent = (unsent: object): void => {
+  const exits: number[] = [];
+  const onUnsent = (unsent: { readonly dir: string }): void => {
+    exits.push(EXIT.inconclusive);
     if (options.on("json")) io.stdout.write(`${JSON.stringify({ type: "unsent", ...unsent })}\n`);
+    // The Action keeps this folder as an artifact.
+    const outputs = io.env["GITHUB_OUTPUT"];
+    if (outputs) appendFileSync(outputs, `unsent=${unsent.dir}\n`);
   };
-  return await writeToBucket(io, bucket, { ...use.writes, onUnsent }, (inner, { reportsDir }) =>
-    asBucket(inner, reportsDir, bucket.url, run),
+  const code = await writeToBucket(
+    io,
+    bucket,
+    { ...use.writes, onUnsent },
+    (inner, { reportsDir }) => asBucket(inner, reportsDir, bucket.url, run),
   );
+  return code === EXIT.passed ? (exits[0] ?? code) : code;
 }
 
 function withoutCluster(args: readonly string[]): readonly string[] {
