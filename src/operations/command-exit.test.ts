@@ -28,14 +28,13 @@ test.each([
   ).toBe(code);
 });
 
-test("a person is asked until the answer is yes or no, and a no fails an undo", async () => {
-  const ask = (more: object, ...answers: string[]) =>
-    performCustomOp(
-      { op: "manual.prompt", text: "Plug it in.", timeoutMs: 60_000, ...more },
+test("a person is asked until the answer is yes or no", async () => {
+  const answers = ["done", "", "No, it is gone"];
+  expect(
+    await performCustomOp(
+      { op: "manual.prompt", text: "Plug it in.", timeoutMs: 60_000 },
       { ...context, prompt: () => Promise.resolve(answers.shift() ?? "") },
       new AbortController().signal,
-    );
-  expect(await ask({}, "done", "", "No, it is gone")).toMatchObject({ answer: "No, it is gone" });
-  expect(await ask({ needsYes: true }, "yes")).toMatchObject({ answer: "yes" });
-  await expect(ask({ needsYes: true }, "no")).rejects.toThrow('answered "no"');
+    ),
+  ).toMatchObject({ answer: "No, it is gone" });
 });

@@ -63,8 +63,6 @@ export async function performCustomOp(
   using budget = deadline(say`the operator's answer`, op.timeoutMs, signal);
   let answer = await prompt(`${op.text} (${HOW_TO_ANSWER})`, budget.signal);
   while (readYesOrNo(answer) === null) answer = await prompt(HOW_TO_ANSWER, budget.signal);
-  if (op.needsYes === true && readYesOrNo(answer) === false)
-    throw createError("OPERATION_FAILED", say`the person answered "${answer}"`);
   return { text: op.text, answer };
 }
 

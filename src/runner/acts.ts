@@ -1,6 +1,8 @@
 // Performs the operations of a step's fault, undo or cleanup on the target. Each is journaled as an
 // act: the record of one performed operation, with its exact command and result.
+
 import { errorReason, errorText, FiredrillError } from "../core/errors.ts";
+import { readYesOrNo } from "../core/operations/answer.ts";
 import { type Op, opFacts } from "../core/operations/index.ts";
 import type { Registry } from "../core/playbook.ts";
 import type { ActPhase, EventBody, StepIntent } from "../core/records/event.ts";
@@ -12,6 +14,7 @@ import { say, type Text } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
 import { sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
+import { ownField } from "../util/json.ts";
 import { withProgress } from "../util/op-progress.ts";
 import { announceWait, type Waiting } from "./announce-wait.ts";
 import { batchOps, type Numbered } from "./batch-ops.ts";
@@ -125,6 +128,14 @@ export async function performOpsWithRetries(
   return failures;
 }
 
+/** A person who was asked to undo something has done so only if the answer is yes. */
+function findRefusal(op: Op, evidence: Json): Reason | null {
+  const answer = String(ownField(evidence, "answer"));
+  return opFacts(op).role === "prompt" && readYesOrNo(answer) !== true
+    ? say`the person answered "${answer}"`
+    : null;
+}
+
 /** Retries an operation. Returns the error if all attempts failed, otherwise null. */
 async function retryOp(
   context: Retrying,
@@ -141,7 +152,7 @@ async function retryOp(
   for (let tries = 1; ; tries++) {
     const tried = await attempt(context, numbered.op, signal);
     appendIfPossible(context.journal, actLine(context, step, phase, numbered, tried));
-    if (!("error" in tried)) return null;
+    if (!("error" in tried)) return findRefusal(numbered.op, tried.seen);
     // The fault disappeared with the replaced machine.
     if (tried.error instanceof FiredrillError && tried.error.code === "NODE_REPLACED") return null;
     if (tries === UNDO_TRIES || signal.aborted)

@@ -36,11 +36,7 @@ export const customOperations = [
   operation("manual.prompt", {
     role: "prompt",
     afterRepair: "harmless",
-    data: {
-      text: z.string(),
-      timeoutMs: z.number().positive(),
-      needsYes: z.literal(true).optional(),
-    },
+    data: { text: z.string(), timeoutMs: z.number().positive() },
     permissions: null,
   }),
   /** A team's own change. It holds its rollback, so that a plan's digest covers both. */

@@ -44,10 +44,7 @@ export const manual = defineDrill({
   plan: (_state, { prompt, undo, takesDown, timeout }) => ({
     breaks: [{ op: "manual.prompt", text: prompt, timeoutMs: timeout }],
     recovers: [],
-    undo:
-      undo === undefined
-        ? []
-        : [{ op: "manual.prompt", text: undo, timeoutMs: timeout, needsYes: true }],
+    undo: undo === undefined ? [] : [{ op: "manual.prompt", text: undo, timeoutMs: timeout }],
     cleanup: [],
     membersDown: takesDown,
   }),
