@@ -212,7 +212,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
     node: true,
   },
   offsite: {
-    folders: [...BASE, "clients/buckets", "journal", "report", "runner", "evidence"],
+    folders: [...BASE, "clients/buckets", "journal", "measure", "report", "runner", "evidence"],
     packages: ["zod"],
     node: true,
   },
