@@ -12,7 +12,7 @@ test.each<[string, Partial<BackupInspection>, string[]]>([
   ["further ahead", { dataAt: hoursAgo(-14.001) }, ["unknown"]],
   ["undated, and paused", { dataAt: null, schedule: PAUSED }, ["unknown", "no"]],
   ["named, undated and paused", { picked: "named", dataAt: null, schedule: PAUSED }, ["unknown"]],
-  ["named and old", { picked: "named", dataAt: hoursAgo(999) }, ["yes"]],
+  ["named and old", { picked: "named", dataAt: hoursAgo(999) }, ["no"]],
 ])("a backup that is %s", (_name, facts, answers) => {
   expect(judgeAge(goodInspection(facts), null).findings).toMatchObject(
     answers.map((answer) => ({ question: "recent", answer })),

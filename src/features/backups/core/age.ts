@@ -31,7 +31,7 @@ export function judgeAge(inspection: BackupInspection, maxAgeMs: number | null):
       ? [finding("recent", "no", say`the schedule "${schedule.name}" is paused`, say`resume it`)]
       : [];
   const sinceMs = Date.parse(startedAt) - Date.parse(dataAt ?? "");
-  if (Number.isNaN(sinceMs))
+  if (limit === null || Number.isNaN(sinceMs))
     return {
       ageMs: null,
       limitMs,
@@ -51,8 +51,6 @@ export function judgeAge(inspection: BackupInspection, maxAgeMs: number | null):
   }
   const ageMs = Math.max(0, sinceMs);
   const age = say`it is ${formatAge(ageMs)} old ${DATED_BY[inspection.datedBy]}`;
-  if (limit === null)
-    return { ageMs, limitMs, findings: [finding("recent", "yes", say`${age}; no limit was set`)] };
   const note = say`${age} (limit ${formatAge(limit.ms)}, ${limit.origin})`;
   const advice = say`check the backup job, or change the limit with --max-age`;
   return {
@@ -73,16 +71,18 @@ const DATED_BY: Readonly<Record<BackupInspection["datedBy"], Text>> = {
 };
 
 function ageLimit(
-  { picked, schedule, seriesAt }: BackupInspection,
+  { picked, schedule, seriesAt, dataAt }: BackupInspection,
   maxAgeMs: number | null,
 ): { readonly ms: number; readonly origin: Text } | null {
   if (maxAgeMs !== null) return { ms: maxAgeMs, origin: say`as stated` };
-  if (picked === "named") return null;
+  const byDefault = { ms: DEFAULT_LIMIT_MS, origin: say`the default` };
+  // No setting could date a backup that has no date.
+  if (picked === "named") return dataAt === null ? null : byDefault;
   if (schedule?.intervalMs != null)
     return { ms: 2 * schedule.intervalMs, origin: say`twice the schedule's interval` };
   const gapMs = usualGapMs(seriesAt);
   return gapMs === null
-    ? { ms: DEFAULT_LIMIT_MS, origin: say`the default` }
+    ? byDefault
     : { ms: 2 * gapMs, origin: say`twice the usual interval between backups` };
 }
 

@@ -39,6 +39,10 @@ test.each<[string, now: Amount[], before: Amount[], string[]]>([
   ["less", [BIG, rows(19)], [BIG, rows(30)], ["warning: t in"]],
   ["half of the original", [BIG, rows(15, { live: 30 })], [], []],
   ["less than half", [BIG, rows(14, { live: 30 })], [], ["warning: t in"]],
+  ["half of a database is left", [rows(50)], [rows(100)], ["warning"]],
+  ["less of it is left", [rows(49)], [rows(100)], ['--ignore "t"', "warning"]],
+  ["most of the original is gone", [rows(3, { live: 41_000 })], [], ["enough no", "warning"]],
+  ["most files are gone", [volume("v", "files", 3, 100)], [], ['--ignore "v"', "warning"]],
   ["a tiny table shrinks", [BIG, rows(1)], [BIG, rows(9)], []],
   ["a small table shrinks", [BIG, rows(1)], [BIG, rows(10)], ["warning"]],
   ["a tiny table is emptied", [BIG, rows(0)], [BIG, rows(1)], ["warning"]],
@@ -111,6 +115,7 @@ test("an empty or uncounted backup has that as its only finding", () => {
 });
 
 test("ignore excuses only what it names", () => {
+  expect(judge([rows(3)], [rows(500)], ["t"])).toEqual(saying("warning", "enough yes"));
   expect(judge([BIG], [BIG, rows(5, CRM)], [CRM.part])).toEqual(saying("enough yes"));
   expect(judge([BIG, volume("a", "bytes", 0), volume("b", "bytes", 0)], [], ["a"])).toEqual(
     saying("enough no"),

@@ -77,8 +77,10 @@ export function judgeContents(
     empty.length > 0
       ? []
       : [...compareParts(judged), ...findMissing(rows, earlier.filter(isJudged), earlier)];
+  const isExplained = empty.length > 0 || changes.some(({ answer }) => answer === "no");
   const problems = [
     ...empty,
+    ...(isExplained ? [] : findMostlyLost(judged)),
     ...changes.filter(({ answer }) => answer === "no"),
     ...changes.filter(({ answer }) => answer !== "no"),
   ];
@@ -143,6 +145,28 @@ function findEmptyCategories(
       ? [finding("enough", "no", ALL_EMPTY[sort], advice)]
       : [],
   );
+}
+
+/** Fails a database or a volume that has under half of the rows or files that it should have. */
+function findMostlyLost(judged: readonly Content[]): readonly BackupFinding[] {
+  const counts = judged.filter(({ unit }) => unit === "rows" || unit === "files");
+  return [...Map.groupBy(counts, (row) => rowKey({ ...row, name: "" })).values()].flatMap((own) => {
+    // A database's total also counts the tables that are ignored.
+    const rows = own.filter((row) => row.unit === "files" || !isTotal(row));
+    const [worst] = (["earlier", "live"] as const).flatMap((source) => {
+      const known = rows.filter(
+        // An empty table may be younger than the backup.
+        (row) => row[source] !== null && (source === "earlier" || row.count > 0),
+      );
+      const wanted = sum(known.map((row) => row[source] ?? 0));
+      const isLost = wanted >= MIN_LOST_ROWS && sum(known.map(({ count }) => count)) < wanted / 2;
+      const lost = (row: Content): number => (row[source] ?? 0) - row.count;
+      return isLost ? known.toSorted((a, b) => lost(b) - lost(a)).slice(0, 1) : [];
+    });
+    if (worst === undefined) return [];
+    const note = say`${worst.part} has lost most of its data`;
+    return [finding("enough", "no", note, ignoreAdvice(worst.name || worst.part))];
+  });
 }
 
 function compareParts(rows: readonly Content[]): readonly BackupFinding[] {

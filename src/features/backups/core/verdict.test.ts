@@ -112,7 +112,7 @@ test.each<[string, Partial<BackupInspection>, Partial<BackupDemands>, string]>([
     {},
     "passed",
   ],
-  ["an old backup named exactly", { picked: "named", dataAt: hoursAgo(5000) }, {}, "passed"],
+  ["an old backup named exactly", { picked: "named", dataAt: hoursAgo(5000) }, {}, "recent no"],
   [
     "the same with a limit",
     { picked: "named", dataAt: hoursAgo(5000) },
@@ -209,7 +209,7 @@ test.each<[Partial<BackupInspection>, Partial<BackupDemands>, string]>([
   [
     { amounts: [tableRows("public.orders", 500), tableRows("public.users", 200)], picked: "named" },
     after(),
-    "The backup restores, with 700 rows. It is 10 h old. Warning: public.orders in Database shop has 500 rows; the last rehearsal had 1000 rows.",
+    "The backup restores, with 700 rows. It is 10 h old (limit 8 days). Warning: public.orders in Database shop has 500 rows; the last rehearsal had 1000 rows.",
   ],
   [
     { dataAt: hoursAgo(21 * 24), schedule: nightly },

@@ -270,7 +270,9 @@ async function runQuery(
   try {
     const answer = await psql(database, query);
     const seen = say`"${query}" returned "${answer.slice(0, MAX_ANSWER_CHARS)}"`;
-    return prints === "" || answer === prints
+    if (prints === "")
+      return finding("enough", answer.split("\n").includes("f") ? "no" : "yes", seen);
+    return answer === prints
       ? finding("enough", "yes", seen)
       : finding("enough", "no", say`${seen}, ${`"${prints}"`} expected`);
   } catch (error) {
