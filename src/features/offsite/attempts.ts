@@ -106,9 +106,7 @@ function runAttempt(
     hasFolder: started !== undefined,
     text: attemptText(summary, closed),
     ...backupFields(summary),
-    ...(summary !== null &&
-      closed?.exitCode === EXIT.inconclusive &&
-      sawHarm(readRecord(dir).record) && { sawHarm: true }),
+    ...harmFields(dir, summary),
     ...(isOpen && { openOn: targetIdentity(started.data) }),
     ...approvalFields(dir, first.run, started?.data),
   };
@@ -138,6 +136,11 @@ function hasResult(summary: Summary): boolean {
 
 function attemptText(summary: Summary, closed: LedgerEntry | undefined): string {
   return shortenMiddle(summary?.text ?? closed?.detail ?? "");
+}
+
+function harmFields(dir: string, summary: Summary): Pick<Attempt, "sawHarm"> {
+  const lacksVerdict = summary !== null && !hasResult(summary);
+  return lacksVerdict && sawHarm(readRecord(dir).record) ? { sawHarm: true } : {};
 }
 
 function backupFields(summary: Summary) {
