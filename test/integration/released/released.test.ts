@@ -424,10 +424,12 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
         ["--plan", "exercise.json"],
       ]) {
         const { code, out, err } = await runApproved(...args);
-        expect([code, out + err]).toEqual([
-          5,
-          expect.stringMatching(/make\s+a\s+new\s+one|would\s+plan\s+it\s+differently/),
-        ]);
+        // The playbooks of 0.4.0 are v1, which is refused before any plan is compared.
+        const [refusal, advice] =
+          made === "0.4.0" && args.includes("failover.yaml")
+            ? [2, /make\s+a\s+new\s+plan/]
+            : [5, /make\s+a\s+new\s+one|would\s+plan\s+it\s+differently/];
+        expect([code, out + err]).toEqual([refusal, expect.stringMatching(advice)]);
       }
     });
   } else {

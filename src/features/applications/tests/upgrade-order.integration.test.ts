@@ -77,7 +77,7 @@ async function run(line: string, given: Readonly<Record<string, Ending>> = {}) {
         }));
       const steps = acts.length === 0 ? [] : [{ drill: "release-change", acts }];
       vi.mocked(reportRun).mockResolvedValue({
-        record: playbook.name in endings ? { steps, objectives: [] } : null,
+        record: playbook.name in endings ? { steps, objectives: [], findings: [] } : null,
         shown: null,
       } as never);
       return { outcome, exitCode: EXIT[outcome], reasons: [], dir: null } as never;

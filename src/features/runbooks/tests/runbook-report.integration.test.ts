@@ -18,6 +18,7 @@ import { runPhases } from "../../../report/run/phases.ts";
 import { ENGLISH, messageText } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { inertText } from "../../../util/terminal-text.ts";
+import { version } from "../../../util/version.ts";
 import { withPreviousRun } from "../../audit/evidence/previous-run.ts";
 import { collectNames, redactRun } from "../../audit/evidence/redact/run.ts";
 import { makeTokens } from "../../audit/evidence/redact/tokens.ts";
@@ -35,7 +36,8 @@ function storeRun(day: number, options: RunbookOptions): string {
   const run = `2026010${day}T000000Z-restore-abc12${day}`;
   const dir = join(root, run);
   let prev = "0".repeat(64);
-  const lines = runbookRun({ ...options, started: { run } }).map((event) => {
+  const tool = { name: "firedrill", version: version(), node: "" } as const;
+  const lines = runbookRun({ ...options, started: { run, tool } }).map((event) => {
     const line = JSON.stringify({ ...event, prev });
     prev = sha256(line);
     return `${line}\n`;

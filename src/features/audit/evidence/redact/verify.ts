@@ -87,7 +87,7 @@ export function verifyRedacted(dir: string, { keys, ledger }: TrustedInputs): Ve
 }
 
 /**
- * Nobody can check what a redacted line says. The seal is never redacted, so the result must be the
+ * No digest covers what a redacted line says. The seal is never redacted, so the result must be the
  * one that the seal holds.
  */
 function checkSealedResult({ events }: RedactedJournal, recordText: string): Check {
