@@ -106,6 +106,10 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
       0,
       expect.stringContaining("43 rows"),
     ]);
+    expect(await rehearse(cli, "--query", "SELECT 1 > 2", "pgbackrest://shop")).toEqual([
+      1,
+      expect.stringContaining('returned "f"'),
+    ]);
     expect(live.run("find", "repo", "-name", "00000002*")).toBe("");
   });
 

@@ -154,7 +154,7 @@ export const help: CommandHelp = extendHelp({
     [2, "a bad playbook, chart or command line"],
     [
       3,
-      "inconclusive: an effect was not proved or not measured, the baseline is unreadable, or the deployment failed",
+      "inconclusive: an effect was not proved or not measured, the baseline is unreadable, the deployment failed, or the report did not reach its bucket",
     ],
     [4, "something is left broken; takes precedence over all other codes"],
     [5, "refused or stopped by a guard"],
