@@ -28,7 +28,7 @@ test("manual.yaml asks a person at a terminal, and fails to start without one", 
     encoding: "utf8",
     env: cli.env,
     cwd: root,
-    input: "done\nyes, in the wiki\n".repeat(20),
+    input: "yes, in the wiki\n".repeat(20),
     timeout: 120_000,
   });
   expect(asked.status, asked.stdout).toBe(0);
