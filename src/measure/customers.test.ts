@@ -67,12 +67,15 @@ function run(
   probes: readonly Probe[],
   objectives: readonly ObjectiveSpec[],
   more: Events = placedOn("w1"),
+  accepted?: string,
 ): RunRecord {
   const rows = probes.map(([probe, type, behave], index) => ({
     row: row({ row: index, probe, type, everyMs: 100 }),
     behave,
   }));
-  return printedRun(crashRun({ started: { objectives }, rows, more }), { head: "", problem: null });
+  const accept = accepted === undefined ? [] : [{ probe: accepted.split("@")[0], reason: "known" }];
+  const events = crashRun({ started: { objectives, accept }, rows, more });
+  return printedRun(events, { head: "", problem: null });
 }
 
 function everyReport(record: RunRecord): readonly string[] {
@@ -86,6 +89,20 @@ function everyReport(record: RunRecord): readonly string[] {
 test("failed application requests lead the headline without an objective, and every report shows how late Kubernetes noticed", () => {
   const record = run([REPLICAS, web(partial)], [goal(RTO, "workloads")]);
   expect(record.verdict).toEqual(mentions("Inconclusive", "31 requests", "shop/web"));
+  expect(
+    run([REPLICAS, web(partial)], [goal(RTO, "workloads")], placedOn("w1"), WEB).verdict,
+  ).toEqual(
+    mentions(
+      "Passed",
+      "25.6 %",
+      "shop/web",
+      "12.1 s",
+      "timed out ×25, HTTP 503 ×6",
+      "new connections",
+      "Replicas",
+      "6.1 s",
+    ),
+  );
   expect(record.steps[0]?.recoveries[0]?.measured?.valueMs).toBe(12_102);
   for (const report of everyReport(record)) {
     expect(report).toContain("25.6 % of requests");
@@ -261,10 +278,11 @@ test("a probe that goes through the API doesn't blame the application for the AP
       ["pods", "pod-network", outage],
       ["api", "api-read", outage],
     ],
-    [goal(RTO, "pods"), goal(RTO, "api")],
+    [goal(RTO, "pods")],
     [],
+    "api",
   );
-  expect(verdict).toMatch(/^Passed: /);
+  expect(verdict).toMatch(/^Passed: "pods" recovered/);
   expect(reasons.join()).toEqual(mentions("50", '"pods"', "API was down"));
 });
 

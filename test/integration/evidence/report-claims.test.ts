@@ -19,7 +19,7 @@ test.each([
   },
   {
     run: "backup-and-certificates",
-    says: /\d+\scertificates/,
+    says: /snapshot was verified, then deleted\. Checked: \d+\scertificates/,
     never: "Fault confirmed",
   },
   { run: "nothing-happened", says: /Fault attempted/, never: 'class="band"' },
@@ -33,6 +33,12 @@ test.each([
     .toSorted()
     .find((name) => name.includes(run));
   const { events } = readJournal(join(samples, folder ?? "", "events.jsonl"));
+  // These short runs sent too few requests for today's rule on availability.
+  for (const { type, data } of events)
+    if (type === "run.started")
+      Object.assign(data, {
+        objectives: data.objectives.filter(({ promise }) => promise.kind !== "availability"),
+      });
   const page = renderHtml(printedRun(events, { head: "", problem: null }), {});
   expect(page).toMatch(says);
   expect(page).not.toContain(never);

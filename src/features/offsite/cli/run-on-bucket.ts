@@ -31,9 +31,9 @@ export async function runOnBucket(
     return command.run(withoutCluster(there), inner);
   };
   if ("reads" in use) return await readFromBucket(io, bucket, use.reads, run);
-  const exits: number[] = [];
+  let exitIfPassed: number = EXIT.passed;
   const onUnsent = (unsent: { readonly dir: string }): void => {
-    exits.push(EXIT.inconclusive);
+    exitIfPassed = EXIT.inconclusive;
     if (options.on("json")) io.stdout.write(`${JSON.stringify({ type: "unsent", ...unsent })}\n`);
     // The Action keeps this folder as an artifact.
     const outputs = io.env["GITHUB_OUTPUT"];
@@ -45,7 +45,7 @@ export async function runOnBucket(
     { ...use.writes, onUnsent },
     (inner, { reportsDir }) => asBucket(inner, reportsDir, bucket.url, run),
   );
-  return code === EXIT.passed ? (exits[0] ?? code) : code;
+  return code === EXIT.passed ? exitIfPassed : code;
 }
 
 function withoutCluster(args: readonly string[]): readonly string[] {
