@@ -41,6 +41,8 @@ export interface ReleaseChanged {
   readonly lacksRoom?: true;
   /** It stopped half-way although no pod is in trouble, as when it waits for a person. */
   readonly isHalted?: true;
+  /** Both releases have the same objects and hooks, apart from their labels. */
+  readonly isIdentical?: true;
   /** Workloads with another template, which have no pod in either release. */
   readonly idle?: readonly string[];
   /** Custom resources that ask for other pods, and whose operator has replaced none. */

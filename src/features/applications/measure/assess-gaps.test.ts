@@ -62,7 +62,7 @@ test.each<[string, Timed[], string[]]>([
 test("an image is unchecked if no pod ran it, and no parameter names it", () => {
   const images = [
     { name: "used" },
-    ...["idle", "probe"].map((name) => ({ name, isUnused: true as const })),
+    ...["idle", "probe"].map((name) => ({ name, isLoaded: true, isUnused: true as const })),
   ];
   const facts = { run: { parameters: { image: "probe" } }, facts: { deployed: { images } } };
   expect(listGaps([watched("a")], facts)).toEqual(["image idle"]);
@@ -104,6 +104,14 @@ test.each<[Parameters<typeof released>[1] | null, string | undefined, string[]]>
     );
   },
 );
+
+test("a release whose objects could not be compared is a doubt", () => {
+  const check = (more: object) =>
+    assessGaps(runWith({}, [released(3), compared(5, more)])).methodCheckers?.[
+      "release compared"
+    ]?.(some({}));
+  expect([check({}), check({ isUnread: true })]).toMatchObject([[], [{ verdict: "inconclusive" }]]);
+});
 
 test("the work of a rolled-out workload without requests is unchecked", () => {
   const workers = ["a", "b", "c", "kept"].map((name) => watched(name, { probes: [] }));

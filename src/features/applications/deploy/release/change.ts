@@ -53,6 +53,8 @@ export interface ChangeContext {
   readonly kube: KubeClient;
   /** Knows the secrets of both releases' sources. */
   readonly mask: Mask;
+  /** The releases differ in a hook, which helm doesn't list among the installed objects. */
+  readonly hasChangedHook?: boolean;
 }
 
 interface ChangeRequest extends Pick<ReleaseChanged, "to"> {
@@ -106,10 +108,15 @@ export async function changeRelease(
   const { objects, stuck, reading, ...result } = ending;
   const workloads = compareWorkloads(watch.before, objects, stuck);
   const heldBack = listHeldBack(watch.before, objects);
+  const isIdentical =
+    result.status === "done" &&
+    context.hasChangedHook !== true &&
+    stages.every((stage) => stage.listChanges().length === 0);
   return {
     to: op.to,
     ...result,
     ...(heldBack.length > 0 && { heldBack }),
+    ...(isIdentical && { isIdentical }),
     ...(reading && listGaps(stages, reading, watch)),
     workloads,
     jobs: watch.listJobs(),

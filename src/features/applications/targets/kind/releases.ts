@@ -13,6 +13,7 @@ import { listRunningImages, listSecrets, recordSource } from "../../deploy/deplo
 import { listAllObjects } from "../../deploy/documents.ts";
 import { changeRelease } from "../../deploy/release/change.ts";
 import { compareCronJobs, isSuspended } from "../../deploy/release/changed-cron-jobs.ts";
+import { diffObjects } from "../../deploy/release/changed-objects.ts";
 import { readRevision } from "../../deploy/release/helm-stages.ts";
 import { indexObjects } from "../../deploy/release/kubectl-stages.ts";
 import {
@@ -54,11 +55,18 @@ export async function openReleases(
   const before = { ...first, upgradeTo: next.map(recordRendered) };
   writeDeployed(home, name, before);
 
+  const hasChangedHook = diffObjects(
+    indexObjects(sources),
+    indexObjects([...shared, ...next]),
+  ).some(
+    ({ object: { kind, metadata } }) =>
+      ["Job", "Pod"].includes(kind) && /upgrade/.test(metadata.annotations?.["helm.sh/hook"] ?? ""),
+  );
   let installed: "old" | "new" | null = "old";
   let touched: readonly string[] = [];
   const change: DeployedReleases["change"] = async (op, access, within) => {
     const { kube } = access;
-    const context = { ...access, mask, timeoutMs: op.timeoutMs };
+    const context = { ...access, mask, hasChangedHook, timeoutMs: op.timeoutMs };
     const stages = planStages({ shared, pairs }, op.to, context).map((stage) =>
       installed === null ? replacingStuckPods(stage, touched, kube) : stage,
     );

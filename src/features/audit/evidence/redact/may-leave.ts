@@ -42,7 +42,7 @@ const BACKUP: Fields = {
 
 /** The parts of an operation's result that verdicts and findings read. */
 const RESULT: Fields = {
-  kept: `exitCode status isImmutable lacksRoom isHalted tookMs afterMs reachedAfterMs acceptedForMs lease replicas unschedulable node
+  kept: `exitCode status isImmutable lacksRoom isHalted isIdentical tookMs afterMs reachedAfterMs acceptedForMs lease replicas unschedulable node
     unitWithoutRestart changed to idle ignored heldBack of takenAt back servedInMs sizeBytes
     revision keys`,
   masked: "source sha256 waited",
@@ -112,7 +112,8 @@ const PLAN: Fields = {
 
 const STEP: Fields = { kept: "step" };
 const ANSWER: Fields = { kept: "step stage answer by", masked: "note" };
-const STORE_RULES = "lacksLogin rpoMs isStrict changesRelease";
+/** Only older journals have `lacksLogin` and `isStrict`. */
+const STORE_RULES = "isExempt rpoMs changesRelease lacksLogin isStrict";
 
 const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
   "run.started": {
@@ -319,11 +320,12 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
     inner: { running: WORKLOAD },
   },
   "cronjob.changed": { kept: "cronJob change skipped inputs kind name wasSuspended" },
+  "cronjobs.unread": { masked: "why message" },
   "cronjob.starting": { kept: "cronJob release job limitMs" },
   "cronjob.ran": { kept: "cronJob release limitMs status tookMs", masked: "blocked problem" },
   "tables.compared": {
     kept: `to workload compared withRows changes kind table column newName rowsBefore rowsAfter
-      oldPods changeCount losses mayBeOurs database tables tableCount unchecked names count`,
+      oldPods changeCount losses mayBeOurs database tables tableCount unchecked names count isExempt`,
   },
   "surroundings.checked": { kept: "policies", masked: "blocked" },
 } satisfies Record<EventType, Fields> & Record<string, Fields>;
