@@ -16,7 +16,7 @@ spec:
     paths: { type: string, default: "", description: "Pages to ask instead of the front page, such as web=/cart,api=/items." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
     rto: { type: duration, default: 5s, description: How long requests may fail. }
-    rpo: { type: string, default: "", find: application.rpo, description: "The time span of writes that a store may lose, such as 0s. Empty: a loss is only reported." }
+    rpo: { type: string, default: "", find: application.rpo, description: "The time span of writes that a store may lose, such as 2s. Empty: none." }
     caches: { type: string, default: "", find: application.caches, description: "Stores that may lose everything, such as sessions,redis." }
     stores: { type: string, default: "", find: application.stores, description: "Settings for a store, such as db:user=app,secret=db-auth/password." }
     helmTest: { type: boolean, default: false, find: application.helm-test, description: "Run the deployed charts' tests before the first drill and after each." }

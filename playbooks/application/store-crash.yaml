@@ -17,7 +17,7 @@ spec:
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
     # Not "rto", which a team sets for faults that a replica can absorb.
     backWithin: { type: duration, default: 2m, description: How long requests may fail. }
-    rpo: { type: string, default: "", find: application.strict-rpo, description: "The time span of writes that a store may lose, such as 2s. Empty: none." }
+    rpo: { type: string, default: "", find: application.rpo, description: "The time span of writes that a store may lose, such as 2s. Empty: none." }
     caches: { type: string, default: "", find: application.caches, description: "Stores that may lose everything, such as sessions,redis." }
     stores: { type: string, default: "", find: application.stores, description: "Settings for a store, such as db:user=app,secret=db-auth/password." }
     helmTest: { type: boolean, default: false, find: application.helm-test, description: "Run the deployed charts' tests before the first drill and after each." }

@@ -18,9 +18,9 @@ spec:
     failedRequests: { type: int, default: 0, description: How many requests to one Service may fail. }
     upgradeWithin: { type: duration, default: 5m, description: How long the hooks and rollouts of an upgrade or rollback may take. }
     rollback: { type: boolean, default: false, description: "Also roll the upgrade back, and upgrade again." }
-    rpo: { type: string, default: "", find: application.strict-rpo, description: "The time span of writes that a store may lose, such as 2s. Empty: none." }
+    rpo: { type: string, default: "", find: application.rpo, description: "The time span of writes that a store may lose, such as 2s. Empty: none." }
     caches: { type: string, default: "", find: application.caches, description: "Stores that may lose everything, such as sessions,redis." }
-    stores: { type: string, default: "", find: application.stores, description: "Settings for a store, such as db:user=app,secret=db-auth/password." }
+    stores: { type: string, default: "", find: application.stores, description: "Settings for a store, such as db:user=app,secret=db-auth/password, or db:accept=table shop.drafts if that table may lose its rows." }
     helmTest: { type: boolean, default: false, find: application.helm-test, description: "Run the deployed charts' tests before the first drill and after each." }
     check: { type: string, default: "", find: application.check, description: "A shell command that must succeed before the first drill and after each." }
     checkWithin: { type: duration, default: 2m, find: application.check-within, description: "How long that command, or one chart's tests, may take." }

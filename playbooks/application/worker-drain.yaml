@@ -19,7 +19,7 @@ spec:
     node: { type: string, default: one, find: application.node, description: "A worker's name. By default, as many runs as it takes to reach every workload." }
     failedRequests: { type: int, default: 0, description: How many requests to one Service may fail. }
     drainWithin: { type: duration, default: 90s, description: How long the drain may take. }
-    rpo: { type: string, default: "", find: application.rpo, description: "The time span of writes that a store may lose, such as 0s. Empty: a loss is only reported." }
+    rpo: { type: string, default: "", find: application.rpo, description: "The time span of writes that a store may lose, such as 2s. Empty: none." }
     caches: { type: string, default: "", find: application.caches, description: "Stores that may lose everything, such as sessions,redis." }
     stores: { type: string, default: "", find: application.stores, description: "Settings for a store, such as db:user=app,secret=db-auth/password." }
     helmTest: { type: boolean, default: false, find: application.helm-test, description: "Run the deployed charts' tests before the first drill and after each." }

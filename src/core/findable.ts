@@ -21,6 +21,7 @@ export const FINDABLE = [
   "application.cron-jobs",
   "application.cron-job-within",
   "application.rpo",
+  // The same as "application.rpo". Teams' copies of the upgrade playbook have it.
   "application.strict-rpo",
   "application.caches",
   "application.stores",

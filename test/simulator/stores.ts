@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { DeployedSource } from "../../src/core/application/deploy.ts";
+import type { DeployedImage, DeployedSource } from "../../src/core/application/deploy.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
 import type { KubeObject, Pod } from "../../src/core/kube/objects.ts";
 import type { Playbook } from "../../src/core/playbook.ts";
@@ -37,6 +37,9 @@ export interface StoreScenario {
   /** One for each check. Later ones are intact. */
   readonly readings?: readonly Reading[];
   readonly startError?: Error;
+  /** The images that the command loaded. */
+  readonly images?: readonly DeployedImage[];
+  readonly isStandIn?: true;
   /** Makes the store a PostgreSQL, whose tables these are. */
   readonly tables?: (request: TablesRequest) => StoreTables;
   readonly kind?: "deployments" | "statefulsets";
@@ -69,7 +72,7 @@ export function removeStore(kube: FakeKube, name: string): void {
 }
 
 export async function runWithStore(names: readonly string[], scenario: StoreScenario = {}) {
-  const { type = "kind", deployed = ["demo/queue"] } = scenario;
+  const { type = "kind", deployed = ["demo/queue"], images = [] } = scenario;
   const playbooks = await Promise.all(
     names.map(async (name) => ({
       ...(await loadShipped(`application/${name}`, scenario.set)),
@@ -96,13 +99,14 @@ export async function runWithStore(names: readonly string[], scenario: StoreScen
     objects: 1,
     digest: "",
     at: "",
+    ...(scenario.isStandIn && { standsInFor: ["demo/redis"] }),
   };
   const target: Target = {
     ...opened,
     ...(scenario.showsImage && { kube: opened.kube && withServer(opened.kube, scenario) }),
     facts: async (signal) => ({
       ...(await opened.facts(signal)),
-      ...(deployed && { deployed: { sources: [{ ...source, podOwners: deployed }], images: [] } }),
+      ...(deployed && { deployed: { sources: [{ ...source, podOwners: deployed }], images } }),
     }),
   };
   const { openStoreWriter, ...seen } = fakeWriter(scenario);

@@ -32,9 +32,9 @@ export function compared(atMs: number, more: Some<ReleaseCompared>): Timed {
   return at(atMs, "release.compared", some({ step: "s1", claims: [], secrets: [], ...more }));
 }
 
-const STORE = { workload: "shop/db", rpoMs: null, isStrict: false, changesRelease: false };
+const STORE = { workload: "shop/db", rpoMs: null, changesRelease: false };
 
-/** The store shop/db, which has no limit. Any loss is that of its last rows, over 200 ms. */
+/** The store shop/db, which has no RPO. Any loss is that of its last rows, over 200 ms. */
 export function countedStore(
   lost: number,
   more: Some<StoreChecked> = {},

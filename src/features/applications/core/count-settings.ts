@@ -28,8 +28,7 @@ export function readCountSettings({
 }: Playbook): CountSettings | null {
   const read = (wanted: Findable): string | undefined =>
     lookups.find(({ find }) => find === wanted)?.value.trim();
-  const strictRpo = read("application.strict-rpo");
-  const rpo = strictRpo ?? read("application.rpo");
+  const rpo = read("application.rpo") ?? read("application.strict-rpo");
   if (rpo === undefined) return null;
   const probe = probes.find(({ type }) => type === SERVICE_PROBE)?.params;
   const readProbe = (name: string): string =>
@@ -45,7 +44,6 @@ export function readCountSettings({
     rpo,
     rules: {
       rpoMs: parseDuration(rpo) ?? null,
-      isStrict: strictRpo !== undefined,
       changesRelease: method.some(isReleaseStep),
     },
   };

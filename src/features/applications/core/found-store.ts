@@ -21,6 +21,6 @@ export type FoundStore = {
   readonly workloads: readonly [string, ...string[]];
 } & (
   | StoreRoute
-  /** `advice` names the setting to add. */
-  | { readonly unchecked: Text; readonly advice: Text; readonly lacksLogin?: true }
+  /** `advice` names the setting to add. Unless it is exempt from the count, it refuses the run. */
+  | { readonly unchecked: Text; readonly advice: Text; readonly isExempt?: true }
 );

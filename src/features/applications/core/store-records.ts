@@ -4,15 +4,13 @@
 
 import type { DataLedgerCheck } from "../../../core/data/data-ledger.ts";
 import { errorSummary, FiredrillError } from "../../../core/errors.ts";
-import { type FromMessage, recordField } from "../../../core/records/recorded.ts";
+import { type FromMessage, recordedText, recordField } from "../../../core/records/recorded.ts";
 import { say, type Text } from "../../../text/say.ts";
 
 /** The settings that decide whether lost writes fail a run. */
 export interface LossRules {
-  /** Null unless the team set one. */
+  /** Null unless the team set one. Any loss then fails the run. */
   readonly rpoMs: number | null;
-  /** Without an RPO, any loss fails the run. */
-  readonly isStrict: boolean;
   readonly changesRelease: boolean;
 }
 
@@ -38,8 +36,8 @@ export interface StoreSigns {
 export interface Obstacle {
   readonly why: FromMessage & { readonly text: string };
   readonly cure: FromMessage & { readonly text: string };
-  /** Firedrill knows the store's engine, but could not log in. */
-  readonly lacksLogin?: true;
+  /** The count doesn't apply, as to an engine that Firedrill can't write to, so it is no promise. */
+  readonly isExempt?: true;
 }
 
 /** A store whose rows were read back. */
@@ -76,13 +74,21 @@ declare module "../../../core/records/event.ts" {
           readonly data: { readonly workloads: readonly string[] };
         }
       | { readonly type: "store.checked"; readonly data: StoreChecked }
-      /** The search for stores failed, or an RPO has no store to apply to. */
-      | { readonly type: "stores.skipped"; readonly data: Obstacle & LossRules };
+      /** An RPO has no store to apply to. */
+      | { readonly type: "stores.skipped"; readonly data: Obstacle };
   }
 }
 
 export function recordObstacle(why: Text, advice: Text): Obstacle {
   return { why: recordField("text", why), cure: recordField("text", advice) };
+}
+
+/** Reads why a store's rows were not counted, and what to do about it. */
+export function readObstacle({ why, cure }: Obstacle): Readonly<Record<"why" | "advice", Text>> {
+  return {
+    why: recordedText(why.text, why.message),
+    advice: recordedText(cure.text, cure.message),
+  };
 }
 
 /** Turns an error into an obstacle for the journal. */

@@ -152,7 +152,7 @@ test.each([
   ["queue: { rpo: 0s }", "", "failed"],
   ["queue: { rpo: 5s }", "0s", "passed"],
   ["queue: { rpo: 0s, accept: [{ downFor: 1h, reason: x }] }", "", "failed"],
-  ["web: { rpo: 0s }", "", "inconclusive"],
+  ["web: { rpo: 0s }", "5s", "inconclusive"],
 ])("with %s and rpo=%s, a lost second of writes has %s", async (workloads, rpo, expected) => {
   const { last } = await runWithStore(["rolling-restart"], {
     workloads: parse(workloads),

@@ -39,18 +39,19 @@ test("one writer serves all runs, follows the pods, and leaks no password", asyn
 });
 
 test.each([
-  ["rolling-restart", "", ALL, "passed"],
+  ["rolling-restart", "", ALL, "failed"],
+  ["pod-crash", "", LAST_SECOND, "failed"],
   ["rolling-restart", "0s", LAST_SECOND, "failed"],
   ["rolling-restart", "1s", LAST_SECOND, "passed"],
   ["rolling-restart", "900ms", LAST_SECOND, "failed"],
   ["rolling-restart", "1h", ALL, "failed"],
-  ["rolling-restart", "", "unreadable", "passed"],
+  ["rolling-restart", "", "unreadable", "inconclusive"],
   ["rolling-restart", "0s", "unreadable", "inconclusive"],
   ["upgrade", "", "intact", "passed"],
   ["upgrade", "", LAST_SECOND, "failed"],
   ["upgrade", "2s", LAST_SECOND, "passed"],
   ["upgrade", "", "unreadable", "inconclusive"],
-  ["upgrade", "", "writer died", "passed"],
+  ["upgrade", "", "writer died", "inconclusive"],
   ["rollback", "", LAST_SECOND, "failed"],
 ] as const)("%s with rpo=%s and rows %j is %s", async (name, rpo, reading, outcome) => {
   const { last } = await runWithStore([name], { set: { rpo }, readings: [reading] });
@@ -63,7 +64,7 @@ test.each([
 test.each([
   ["deployments", "no-volume"],
   ["statefulsets", "no-persistence"],
-] as const)("a pass shows the loss in one of the %s, with the cause %s", async (kind, id) => {
+] as const)("a failure shows the loss in one of the %s, with the cause %s", async (kind, id) => {
   const { last } = await runWithStore(["rolling-restart"], { kind, readings: [ALL] });
   expect(last?.verdict).toMatch(/lost 100 of 100 .*rows 1-100/);
   expect(last?.row).toMatchObject({ causes: [{ id }], writes: { lostRows: "1-100" } });
@@ -105,11 +106,32 @@ test("an RPO without a store can't pass", async () => {
   expect(last?.outcome).toBe("inconclusive");
 });
 
-test("a store that takes no rows gives advice, and fails nothing", async () => {
-  const startError = createError("USAGE", say`${"no login"}`, say`${"name one"}`);
-  const { last } = await runWithStore(["upgrade"], { startError });
+const noRows = (code: "TARGET_UNREACHABLE" | "GUARD_REFUSED" | "TARGET_LACKS_CAPABILITY") => ({
+  startError: createError(code, say`${"no rows"}`, say`${"change that"}`),
+});
+
+test.each<[string, StoreScenario]>([
+  ["refuses the login", noRows("TARGET_UNREACHABLE")],
+  ["would have side effects", noRows("GUARD_REFUSED")],
+  ["lacks the named Secret", { set: { stores: "queue:secret=none/password" } }],
+  ["lacks the named Service", { set: { stores: "queue:service=none" } }],
+])("a store that %s refuses the run before its fault", async (_name, scenario) => {
+  const { last } = await runWithStore(["rolling-restart"], scenario);
+  expect([last?.outcome, last?.steps]).toEqual(["refused", []]);
+  expect(JSON.stringify(last)).toContain("--set caches=demo/queue");
+});
+
+test.each<[string, StoreScenario]>([
+  ["runs in a mode without a count", noRows("TARGET_LACKS_CAPABILITY")],
+  ["is a stand-in", { ...noRows("TARGET_UNREACHABLE"), isStandIn: true }],
+])("a store that %s is named as not checked, and passes", async (_name, scenario) => {
+  const { last } = await runWithStore(["upgrade"], { ...scenario, kind: "statefulsets" });
   expect(last).toMatchObject({ outcome: "passed", row: { isPartial: true } });
-  expect(last?.row?.measured).toContain("no login; name one");
+  expect(last?.row?.measured).toContain("no rows; change that");
+  expect(last?.notChecked).toContainEqual({
+    kind: "data",
+    names: expect.arrayContaining(["demo/queue"]),
+  });
 });
 
 test("the rows are checked after a rejected upgrade", async () => {
@@ -185,19 +207,23 @@ test.each<[string, StoreScenario, string]>([
   expect(data.includes("demo/queue")).toBe(name !== "as a cache");
 });
 
-test.each([
-  ["TARGET_UNREACHABLE", "inconclusive"],
-  ["GUARD_REFUSED", "passed"],
-] as const)("a restarted store whose first write met %s is %s", async (code, outcome) => {
-  const startError = createError(code, say`${"no rows"}`, say`${"change that"}`);
-  const { last } = await runWithStore(["upgrade"], {
-    ...restart(),
-    kind: "statefulsets",
-    startError,
-  });
+const SHOP = { name: "shop:dev", digest: "", isLoaded: true };
+const FLAGS = {
+  apiVersion: "v1",
+  kind: "ConfigMap",
+  metadata: { namespace: "demo", name: "flags" },
+};
+
+test.each<[string, StoreScenario["images"], object, string]>([
+  ["shares the loaded tag", [SHOP], {}, "inconclusive"],
+  ["names another tag", [{ ...SHOP, isUnused: true }], { changes: [FLAGS] }, "inconclusive"],
+  ["changes only settings", [SHOP], { changes: [FLAGS] }, "passed"],
+  ["was given no image", [{ ...SHOP, isLoaded: false }], {}, "passed"],
+  ["was given the old build", [{ ...SHOP, replaces: ["shop"] }], {}, "passed"],
+  ["replaces a pod", [SHOP], { replaces: ["web"] }, "passed"],
+])("an upgrade that %s", async (_name, images = [], next, outcome) => {
+  const traits = { releases: { new: { replaces: [], ...next } } };
+  const { last } = await runWithStore(["upgrade"], { images, traits });
   expect(last?.outcome, last?.verdict).toBe(outcome);
-  expect(last?.notChecked).toContainEqual({
-    kind: "data",
-    names: expect.arrayContaining(["demo/queue"]),
-  });
+  if (outcome !== "passed") expect(last?.verdict).toContain("shop:dev");
 });

@@ -26,7 +26,6 @@ export function applyOwnRpos(
       ({ role: _role, ...rules }): StoreChecked => ({
         ...rules,
         kind: "unchecked",
-        isStrict: false,
         ...recordObstacle(
           say`Firedrill wrote no test rows to it`,
           say`remove its "rpo" from the suite, unless it is a PostgreSQL, MySQL or Redis that Firedrill deploys to kind`,

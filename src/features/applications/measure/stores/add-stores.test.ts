@@ -17,8 +17,7 @@ import { addStores } from "./add-stores.ts";
 
 const checked = (store: StoreChecked) => at(9, "store.checked", store);
 const plain = (kind: "cache" | "removed") => checked(some({ workload: "shop/db", kind }));
-const skipped = (rpoMs: number | null) =>
-  at(9, "stores.skipped", some({ ...recordObstacle("no store", "add one"), rpoMs }));
+const SKIPPED = at(9, "stores.skipped", recordObstacle("no store", "add one"));
 const STARTED = at(1, "stores.started", { workloads: [] });
 
 const add = (events: readonly Timed[], opinion: Opinion = {}, parameters = {}) =>
@@ -27,7 +26,7 @@ const check = (opinion: Opinion) => opinion.impactCheckers?.["stores"]?.(some({}
 
 test.each<[string, Timed, Draft["kind"], Draft["verdict"], Record<string, number>]>([
   ["no loss", checked(countedStore(0)), "check", "met", { ledgers: 1 }],
-  ["a loss without a limit", checked(countedStore(2)), "loss", null, { ledgers: 1, caveats: 1 }],
+  ["a loss without an RPO", checked(countedStore(2)), "loss", "missed", { ledgers: 1, results: 2 }],
   [
     "an allowed loss",
     checked(countedStore(2, { rpoMs: 999 })),
@@ -42,18 +41,17 @@ test.each<[string, Timed, Draft["kind"], Draft["verdict"], Record<string, number
     "missed",
     { ledgers: 1, results: 2 },
   ],
-  ["no count", checked(uncountedStore()), "check", null, { limitations: 1 }],
   [
-    "no count for an RPO",
-    checked(uncountedStore({ rpoMs: 1 })),
-    "doubt",
-    "inconclusive",
-    { limitations: 1, results: 1 },
+    "an exempt store",
+    checked(uncountedStore({ isExempt: true })),
+    "check",
+    null,
+    { limitations: 1 },
   ],
+  ["no count", checked(uncountedStore()), "doubt", "inconclusive", { limitations: 1, results: 1 }],
   ["a cache", plain("cache"), "check", null, { limitations: 1 }],
   ["a removed store", plain("removed"), "caveat", null, { limitations: 1 }],
-  ["no store", skipped(null), "caveat", null, { limitations: 1 }],
-  ["no store for an RPO", skipped(1), "doubt", "inconclusive", { limitations: 1, results: 1 }],
+  ["no store for an RPO", SKIPPED, "doubt", "inconclusive", { limitations: 1, results: 1 }],
 ])("where %s is reported", (_name, event, kind, verdict, counts) => {
   const opinion = add([event]);
   const { caveats, limitations, ledgers } = opinion;
@@ -65,10 +63,10 @@ test.each<[string, Timed, Draft["kind"], Draft["verdict"], Record<string, number
 });
 
 test.each<[Timed, string[]]>([
-  [checked(countedStore(0)), []],
+  [checked(countedStore(0)), ["limit"]],
   [checked(countedStore(2, { rpoMs: 999 })), ["isPartial", "limit", "cause", "advice"]],
-  [checked(countedStore(2)), ["cause", "advice"]],
-  [checked(uncountedStore()), ["cause", "advice"]],
+  [checked(countedStore(2)), ["limit", "cause", "advice"]],
+  [checked(uncountedStore({ isExempt: true })), ["cause", "advice"]],
   [checked(uncountedStore({ rpoMs: 1 })), ["advice"]],
   [plain("cache"), []],
 ])("a store's finding has only the fields that apply (%#)", (event, fields) => {
@@ -105,7 +103,7 @@ test("a workload whose store is in doubt loses its full tick, under either name"
 });
 
 test("the record has rows only if there is a workload or a store", () => {
-  expect(add([skipped(null)]).recordFields?.([])).toEqual({});
+  expect(add([SKIPPED]).recordFields?.([])).toEqual({});
   expect(add([plain("cache")]).recordFields?.([]).workloads).toMatchObject([{ name: "shop/db" }]);
 });
 

@@ -9,14 +9,14 @@ import { sentence } from "../../../../text/layout.ts";
 import { say } from "../../../../text/say.ts";
 import type { ReleaseCompared } from "../../core/release-records.ts";
 import {
-  type LossRules,
   type Obstacle,
+  readObstacle,
   recordObstacle,
   type StoreChecked,
 } from "../../core/store-records.ts";
 import { applyOwnRpos } from "../limits/own-rpos.ts";
 import { listWatched } from "../workload-facts.ts";
-import { type JudgedStore, judgeStore, readObstacle } from "./judge-store.ts";
+import { type JudgedStore, judgeStore } from "./judge-store.ts";
 import { addToRows, isDeciding } from "./store-rows.ts";
 
 /** Adds each store's verdict, finding and row to an opinion about the workloads. */
@@ -85,7 +85,6 @@ function listEmptiedLeftOut(
         say`give it a volume claim, or add ${`--set caches=${workload}`} if it may lose data`,
       ),
       rpoMs: null,
-      isStrict: true,
       changesRelease: true,
     }));
 }
@@ -136,12 +135,11 @@ function chooseKind(judged: JudgedStore): Draft["kind"] {
   return judged.store.kind === "removed" ? "caveat" : "check";
 }
 
-function skippedDraft(skipped: Obstacle & LossRules): Draft {
+function skippedDraft(skipped: Obstacle): Draft {
   const { why, advice } = readObstacle(skipped);
   return {
-    ...(skipped.rpoMs === null
-      ? { kind: "caveat", verdict: null }
-      : { kind: "doubt", verdict: "inconclusive" }),
+    kind: "doubt",
+    verdict: "inconclusive",
     subject: say`Data`,
     what: sentence(say`lost writes were not counted: ${why}`),
     advice: sentence(advice),

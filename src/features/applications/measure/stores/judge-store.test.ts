@@ -27,7 +27,7 @@ function judge(lost: string, signs: Partial<StoreSigns>, claims: readonly ClaimC
     replication: "asynchronous",
     numbers,
   } as DataLedgerCheck;
-  const rules = { rpoMs: 60_000, isStrict: true, changesRelease: true };
+  const rules = { rpoMs: 60_000, changesRelease: true };
   const { likely, verdict } = judgeStore(
     { workload: "shop/db", kind: "counted", check, signs: { ...RESTARTED, ...signs }, ...rules },
     [{ step: "s1", claims, secrets: [] }],
@@ -70,12 +70,11 @@ test.each([
 });
 
 test.each<[string, Some<StoreChecked>, string | null, string | undefined, RegExp]>([
-  ["no limit", {}, null, undefined, /8-9\)\. To fail on such a loss/],
-  ["a strict playbook", { isStrict: true }, "missed", "0", /8-9\)\.$/],
-  ["an RPO that is as long", { rpoMs: 200, isStrict: true }, "met", "200 ms", /8-9\)\.$/],
+  ["no RPO", {}, "missed", "0", /8-9\)\.$/],
+  ["an RPO that is as long", { rpoMs: 200 }, "met", "200 ms", /8-9\)\.$/],
   ["a shorter RPO", { rpoMs: 199 }, "missed", "199 ms", /8-9\)\.$/],
-  ["an earlier name", { formerly: "shop/old" }, null, undefined, /formerly shop\/old/],
-  ["an unread drill before", { followsGap: true }, null, undefined, /earlier drill/],
+  ["an earlier name", { formerly: "shop/old" }, "missed", "0", /formerly shop\/old/],
+  ["an unread drill before", { followsGap: true }, "missed", "0", /earlier drill/],
 ])("a loss over 200 ms with %s", (_name, rules, verdict, limit, what) => {
   const result = judgeStore(countedStore(2, rules), []);
   expect([result.verdict, result.limit, result.isClean]).toEqual([verdict, limit, false]);
@@ -113,19 +112,20 @@ const restarted = (isStore: boolean, keptVolume: boolean) => ({
   ],
 });
 const newSecret = (workload: string) => ({ secrets: [{ secret: "pw", workloads: [workload] }] });
-const [UNREAD, NO_LOGIN] = [{ kind: "unread" }, { lacksLogin: true }] as const;
+const [UNREAD, EXEMPT] = [{ kind: "unread" }, { isExempt: true }] as const;
 
 test.each<[string, Some<StoreChecked>, Some<ReleaseCompared>, boolean, string | null]>([
-  ["is left alone", NO_LOGIN, {}, false, null],
-  ["has an RPO", { rpoMs: 0, changesRelease: false }, {}, true, null],
+  ["is left alone", {}, {}, true, null],
+  ["is exempt", EXEMPT, {}, false, null],
+  ["is exempt, but has an RPO", { ...EXEMPT, rpoMs: 0, changesRelease: false }, {}, true, null],
   ["is unread", UNREAD, newSecret("shop/other"), true, null],
-  ["is unread after a fault", { ...UNREAD, changesRelease: false }, {}, false, null],
+  ["is unread after a fault", { ...UNREAD, changesRelease: false }, {}, true, null],
   ["is unread with a new password", UNREAD, newSecret("shop/db"), true, "Secret pw"],
-  ["only has a new password", {}, newSecret("shop/db"), false, null],
-  ["restarted on its volume", {}, restarted(true, true), false, null],
-  ["restarted, and has no login", NO_LOGIN, restarted(true, true), true, "nothing shows"],
-  ["restarted without its volume", {}, restarted(true, false), true, "probably gone"],
-  ["did so, but is no known store", {}, restarted(false, false), false, null],
+  ["is exempt, and has a new password", EXEMPT, newSecret("shop/db"), false, null],
+  ["is exempt, and restarted on its volume", EXEMPT, restarted(true, true), false, null],
+  ["restarted on its volume", {}, restarted(true, true), true, "nothing shows"],
+  ["restarted without its volume", EXEMPT, restarted(true, false), true, "probably gone"],
+  ["did so, but is no known store", EXEMPT, restarted(false, false), false, null],
 ])("an uncounted store that %s", (_name, facts, release, isInDoubt, cause) => {
   const store = uncountedStore({ changesRelease: true, ...facts });
   const result = judgeStore(store, [some({ secrets: [], ...release })]);

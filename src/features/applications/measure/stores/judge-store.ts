@@ -2,7 +2,6 @@
 // test rows that Firedrill wrote to it, and read back after the drill.
 
 import type { Verdict } from "../../../../core/outcome.ts";
-import { recordedText } from "../../../../core/records/recorded.ts";
 import { joinSentences } from "../../../../measure/fold/words.ts";
 import { truncateRanges } from "../../../../measure/ledgers.ts";
 import { sentence } from "../../../../text/layout.ts";
@@ -10,7 +9,12 @@ import { counted, say, type Text } from "../../../../text/say.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import type { CauseId } from "../../core/records.ts";
 import type { ClaimChange, ReleaseCompared } from "../../core/release-records.ts";
-import type { CountedStore, Obstacle, StoreChecked } from "../../core/store-records.ts";
+import {
+  type CountedStore,
+  type Obstacle,
+  readObstacle,
+  type StoreChecked,
+} from "../../core/store-records.ts";
 import type { Cause } from "../causes/cause.ts";
 import { explainLoss, hasLostOldestRow } from "./explain-loss.ts";
 
@@ -69,22 +73,11 @@ export function judgeStore(store: StoreChecked, releases: readonly ReleaseCompar
   return { store, verdict: null, isClean: kind === "cache", ...words[kind] };
 }
 
-/** Reads why a store's rows were not counted, and what to do about it. */
-export function readObstacle({
-  why,
-  cure: advice,
-}: Obstacle): Readonly<Record<"why" | "advice", Text>> {
-  return {
-    why: recordedText(why.text, why.message),
-    advice: recordedText(advice.text, advice.message),
-  };
-}
-
 function judgeObstacle(
   store: StoreChecked & Obstacle,
   releases: readonly ReleaseCompared[],
 ): Judgement {
-  const { workload, kind, rpoMs, changesRelease } = store;
+  const { workload, kind, rpoMs, isExempt } = store;
   const { why, advice } = readObstacle(store);
   const isUnread = kind === "unread";
   const changed = releases
@@ -94,10 +87,9 @@ function judgeObstacle(
     .flatMap(({ restarted = [] }) => restarted)
     .find((each) => each.workload === workload);
   const hasLostVolume = restart?.isStore === true && !restart.keptVolume;
-  const isInDoubt =
-    isUnread || (restart !== undefined && store.lacksLogin === true) || hasLostVolume;
+  const isInDoubt = isExempt !== true || hasLostVolume;
   return {
-    verdict: rpoMs !== null || (isInDoubt && changesRelease) ? "inconclusive" : null,
+    verdict: isInDoubt || rpoMs !== null ? "inconclusive" : null,
     isClean: false,
     figure: say`writes not counted`,
     remark: say`${why}; ${advice}`,
@@ -121,13 +113,13 @@ function judgeObstacle(
 }
 
 function judgeCount(store: StoreChecked & CountedStore, claims: readonly ClaimChange[]): Judgement {
-  const { workload, formerly, check, followsGap, rpoMs, isStrict } = store;
+  const { workload, formerly, check, followsGap, rpoMs } = store;
   const { lost, acked, lostMs, numbers } = check;
   const name = formerly === undefined ? workload : say`${workload} (formerly ${formerly})`;
-  const limitMs = rpoMs ?? (isStrict ? 0 : null);
+  const limitMs = rpoMs ?? 0;
   const count = {
     figure: say`${lost} of ${counted(acked, "write")} lost`,
-    ...(limitMs !== null && { limit: limitMs === 0 ? "0" : formatDuration(limitMs) }),
+    limit: limitMs === 0 ? "0" : formatDuration(limitMs),
   };
   if (lost === 0)
     return {
@@ -138,7 +130,7 @@ function judgeCount(store: StoreChecked & CountedStore, claims: readonly ClaimCh
       ...describePause(store),
     };
   const likely = explainLoss(store, claims);
-  const verdict = limitMs === null ? null : judgeLoss(store, limitMs, likely);
+  const verdict = judgeLoss(store, limitMs, likely);
   const { what: cause, advice } = likely ?? {
     what: say`Cause not found for the lost writes of ${workload}.`,
     advice: say`Check that its data is on a persistent volume, or use --set caches=${workload} if that data may be lost.`,
@@ -151,7 +143,6 @@ function judgeCount(store: StoreChecked & CountedStore, claims: readonly ClaimCh
     ...(rpoMs !== null && lostMs <= rpoMs && verdict !== "met"
       ? [say`Even the oldest row is gone, so the loss may reach back beyond the RPO.`]
       : []),
-    ...(verdict === null ? [say`To fail on such a loss, add --set rpo=0s.`] : []),
   ];
   return {
     ...count,

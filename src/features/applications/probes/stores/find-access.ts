@@ -26,7 +26,7 @@ import type { StoreSettings } from "./store-settings.ts";
 interface Unchecked {
   readonly unchecked: Text;
   readonly advice: Text;
-  readonly lacksLogin?: true;
+  readonly isExempt?: true;
 }
 
 type Cluster = Deployed & Details;
@@ -47,9 +47,10 @@ export function findAccess(
     return {
       unchecked: say`Firedrill writes only to PostgreSQL, MySQL and Redis by itself`,
       advice: say`count its writes with a command-ledger probe, or add ${`--set caches=${name}`} if it may lose data`,
+      isExempt: true,
     };
   const doubt = findDoubt(store);
-  if (doubt !== null) return doubt;
+  if (doubt !== null) return { ...doubt, isExempt: true };
 
   const services = listStoreServices(store, cluster.services, cluster.slices);
   const others = listClients(store, cluster);
@@ -59,10 +60,15 @@ export function findAccess(
       ? chooseService(store, services, clients)
       : services.find(({ metadata }) => metadata.name === settings.service);
   const advice = say`name a Service that leads only to its server with ${`--set stores=${name}:service=NAME`}`;
+  if (service === undefined && settings.service !== undefined)
+    return { unchecked: say`no Service "${settings.service}" leads to it`, advice };
   if (service === undefined)
-    return settings.service === undefined
-      ? { unchecked: say`it has no Service for writes`, advice }
-      : { unchecked: say`no Service "${settings.service}" leads to it`, advice };
+    return {
+      unchecked: say`it has no Service for writes`,
+      advice,
+      // Without any Service, such as in a sidecar, it takes no requests from other pods.
+      ...(services.length === 0 && { isExempt: true }),
+    };
   const via = objectName(service);
   const port = findServerPort(store, service);
   if (port === undefined)
@@ -78,7 +84,6 @@ export function findAccess(
     return {
       unchecked: say`its namespace has no Secret with the name and key that "stores" gives`,
       advice: say`name the password's Secret with ${example(`--set stores=${name}:secret=NAME/KEY`)}`,
-      lacksLogin: true,
     };
   const pods = members.flatMap((member) => member.pods);
   const access = {

@@ -63,6 +63,7 @@ export async function findStores(
       workloads: [primary.name],
       unchecked: say`its rows would reach the replica ${skipped}, which you excluded`,
       advice: say`remove ${skipped} from the parameter "${isLeftOut(skipped) ? "workloads" : "caches"}"`,
+      isExempt: true,
     };
   });
 }

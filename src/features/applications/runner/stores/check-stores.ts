@@ -112,11 +112,19 @@ export async function checkStores(
   ];
 }
 
-/** Withholds a clean count if the release may have moved the application's data elsewhere. */
+/**
+ * Withholds a clean count if the release may have moved the application's data elsewhere. The rows
+ * were counted, and Firedrill can't follow such a move, so that alone decides nothing.
+ */
 function voidIfDataMoved(result: StoreResult, move: Text | undefined): StoreResult {
   if (move === undefined || result.kind !== "counted" || result.check.lost > 0) return result;
   const advice = say`check that the release copies your data, such as with a command-ledger probe that writes through the application`;
-  return { workload: result.workload, kind: "unchecked", ...recordObstacle(move, advice) };
+  return {
+    workload: result.workload,
+    kind: "unchecked",
+    ...recordObstacle(move, advice),
+    isExempt: true,
+  };
 }
 
 /** Points each renamed store at its successor, and returns the others that went or came. */

@@ -7,7 +7,7 @@ import { say } from "../../../../text/say.ts";
 import { bestEffort } from "../../../../util/attempt.ts";
 import type { openStoreWriter } from "../../../databases/probes/writer/open-writer.ts";
 import { readCountSettings } from "../../core/count-settings.ts";
-import { type Obstacle, recordError, recordObstacle } from "../../core/store-records.ts";
+import { recordObstacle } from "../../core/store-records.ts";
 import type { StoreSession, StoresOfRun } from "./store-session.ts";
 
 declare module "../../../../runner/adapters.ts" {
@@ -34,30 +34,24 @@ export const observeStores: ObserveRun = ({ playbook, adapters }) => {
       if (settings === null) return {};
       const { rules } = settings;
       let stores: StoresOfRun | undefined;
-      let obstacle: Obstacle | undefined;
-      const noteError = (error: unknown) => {
-        stop.signal.throwIfAborted();
-        obstacle = recordError(error);
-        return undefined;
-      };
       const check = async (): Promise<void> => {
         if (!needsCheck || stop.byUser.aborted) return;
         needsCheck = false;
         const results = (await stores?.check(stop.byUser)) ?? [];
         for (const result of results)
           journal.append({ type: "store.checked", data: { ...result, ...rules } });
-        if (results.length === 0 && rules.rpoMs !== null)
-          obstacle ??= recordObstacle(
-            say`"rpo" is set, but no selected store was deployed by Firedrill to its own kind cluster`,
-            say`deploy the store with --target kind --deploy PATH, or leave "rpo" out`,
-          );
-        if (obstacle) journal.append({ type: "stores.skipped", data: { ...obstacle, ...rules } });
+        if (results.length > 0 || rules.rpoMs === null) return;
+        const data = recordObstacle(
+          say`"rpo" is set, but no selected store was deployed by Firedrill to its own kind cluster`,
+          say`deploy the store with --target kind --deploy PATH, or leave "rpo" out`,
+        );
+        journal.append({ type: "stores.skipped", data });
       };
       return {
         beforeBaseline: async () => {
           // Only a cluster that this home created has such a record.
           if (deployed === undefined) return;
-          stores = await session?.begin(settings, deployed, stop.signal).catch(noteError);
+          stores = await session?.begin(settings, deployed, stop.signal);
           const workloads = stores?.workloads ?? [];
           if (workloads.length > 0) journal.append({ type: "stores.started", data: { workloads } });
         },

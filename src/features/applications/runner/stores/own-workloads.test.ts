@@ -34,7 +34,7 @@ test.each([
   expect(vetOwnership(new Set(), DEPLOYED, PRESENT, changesRelease)(store(...workloads))).toEqual(
     isWritten
       ? store(...workloads)
-      : { workloads, unchecked: expect.anything(), advice: expect.anything() },
+      : { workloads, unchecked: expect.anything(), advice: expect.anything(), isExempt: true },
   );
 });
 
@@ -49,5 +49,8 @@ test("a store without access keeps its own reason", () => {
     workloads: ["shop/stranger"],
     unchecked: "no login",
   } as unknown as FoundStore;
-  expect(vetOwnership(new Set(), DEPLOYED, PRESENT, false)(unchecked)).toBe(unchecked);
+  expect(vetOwnership(new Set(), DEPLOYED, PRESENT, false)(unchecked)).toEqual({
+    ...unchecked,
+    isExempt: true,
+  });
 });

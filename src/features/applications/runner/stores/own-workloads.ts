@@ -30,12 +30,13 @@ export function vetOwnership(
     const names = store.workloads.map(withoutKind);
     for (const name of names) if (changesRelease && !before.has(name)) own.add(name);
     const other = names.find((name) => !own.has(name));
-    return other === undefined || !("access" in store)
-      ? store
-      : {
-          workloads: store.workloads,
-          unchecked: say`Firedrill has no record that it deployed ${other}`,
-          advice: say`deploy it with --deploy PATH`,
-        };
+    if (other === undefined) return store;
+    if (!("access" in store)) return { ...store, isExempt: true };
+    return {
+      workloads: store.workloads,
+      unchecked: say`Firedrill has no record that it deployed ${other}`,
+      advice: say`deploy it with --deploy PATH`,
+      isExempt: true,
+    };
   };
 }

@@ -9,6 +9,8 @@ import type { StoreTracker } from "./track-stores.ts";
 export interface SqlStore extends Pick<WritableStore, "workloads" | "uses"> {
   /** Its own, and those of the workloads that name it. */
   readonly namespaces: readonly string[];
+  /** Its `accept` settings, which name the tables that may lose their rows. */
+  readonly accept: readonly string[];
   /** Throws if the store can't be reached. */
   readonly read: (request: TablesRequest, signal: AbortSignal) => Promise<StoreTables>;
   /** Returns the reading from before the command's first change, which is the first one given. */
@@ -23,6 +25,7 @@ export function listSqlStores(tracker: StoreTracker): readonly SqlStore[] {
     return {
       workloads: current.workloads,
       uses: current.uses,
+      accept: current.access.accept,
       namespaces: [storeNamespace(current), ...clients.map((name) => name.split("/")[0] ?? "")],
       read: (request, signal) => tracker.readTables(store, request, signal),
       rememberFirst: (tables) => {

@@ -2,19 +2,24 @@
 // rows are written from its first drill on, and read back after each to count lost writes.
 
 import type { Deployed } from "../../../../core/application/deploy.ts";
+import { withoutKind } from "../../../../core/application/selection.ts";
 import { listDeployedWorkloads } from "../../../../core/application/workloads.ts";
-import { FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { retryRead } from "../../../../core/patient-read.ts";
+import { distinctTexts, joinTexts } from "../../../../text/lists.ts";
+import { say } from "../../../../text/say.ts";
 import type { CountSettings } from "../../core/count-settings.ts";
 import type { FoundStore } from "../../core/found-store.ts";
 import {
   type Obstacle,
+  readObstacle,
   recordError,
   recordObstacle,
   type StoreResult,
 } from "../../core/store-records.ts";
 import { findStores } from "../../probes/stores/find-stores.ts";
+import { splitList } from "../../probes/stores/store-settings.ts";
 import { checkStores } from "./check-stores.ts";
 import { isWritable } from "./match-stores.ts";
 import { vetOwnership } from "./own-workloads.ts";
@@ -28,7 +33,10 @@ export interface StoresOfRun {
 }
 
 export interface StoreSession extends AsyncDisposable {
-  /** Writes the first rows to each store that has none. Throws if the cluster can't be read. */
+  /**
+   * Writes the first rows to each store that has none. Refuses the run if a store that should get
+   * them takes none.
+   */
   readonly begin: (
     settings: CountSettings,
     deployed: Deployed,
@@ -60,11 +68,13 @@ export function openStoreSession(kube: KubeClient, openWriter: OpenWriter): Stor
                 .catch((error: unknown) => obstacles.set(store, recordStartError(error)))
             : obstacles.set(store, {
                 ...recordObstacle(store.unchecked, store.advice),
-                ...(store.lacksLogin && { lacksLogin: true }),
+                ...(store.isExempt && { isExempt: true }),
               }),
         ),
       );
       signal.throwIfAborted();
+      exemptStandIns(obstacles, deployed);
+      refuseUncounted(obstacles, choice.caches);
       const stores = new Map([...tracker.stores].map((store) => [store, store.lastWritable]));
       const workloads = [...tracker.stores].flatMap(({ current }) =>
         isWritable(current) ? current.workloads[0] : [],
@@ -88,11 +98,35 @@ export function openStoreSession(kube: KubeClient, openWriter: OpenWriter): Stor
   };
 }
 
-/**
- * Records why a store got no first rows. A store that Firedrill refuses to write to, such as a
- * Redis cluster, has no login to correct.
- */
+/** Records why a store got no first rows. Some can't have any, such as a Redis in cluster mode. */
 function recordStartError(error: unknown): Obstacle {
-  const isRefused = error instanceof FiredrillError && error.code === "GUARD_REFUSED";
-  return { ...recordError(error), ...(!isRefused && { lacksLogin: true }) };
+  const isExempt = error instanceof FiredrillError && error.code === "TARGET_LACKS_CAPABILITY";
+  return { ...recordError(error), ...(isExempt && { isExempt }) };
+}
+
+/** A stand-in is not the team's store, and every result lists it as not checked. */
+function exemptStandIns(obstacles: Map<FoundStore, Obstacle>, { sources }: Deployed): void {
+  const names = new Set(
+    sources.flatMap(({ standsInFor, podOwners = [] }) => (standsInFor ? podOwners : [])),
+  );
+  for (const [store, obstacle] of obstacles)
+    if (names.has(withoutKind(store.workloads[0])))
+      obstacles.set(store, { ...obstacle, isExempt: true });
+}
+
+function refuseUncounted(obstacles: ReadonlyMap<FoundStore, Obstacle>, caches: string): void {
+  const blocked = [...obstacles]
+    .filter(([, { isExempt }]) => isExempt !== true)
+    .map(([{ workloads }, obstacle]) => ({ name: workloads[0], ...readObstacle(obstacle) }));
+  if (blocked.length === 0) return;
+  const problems = blocked.map(
+    ({ name, why }) => say`Firedrill can't count the lost writes of ${name}: ${why}`,
+  );
+  const cures = joinTexts(distinctTexts(blocked.map(({ advice }) => advice)), ";");
+  const names = [...splitList(caches), ...blocked.map(({ name }) => name)];
+  throw createError(
+    "GUARD_REFUSED",
+    say`${joinTexts(problems, ";")}`,
+    say`${cures}; to drill without that count, add ${`--set caches=${names.join(",")}`}`,
+  );
 }

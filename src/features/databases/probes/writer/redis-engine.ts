@@ -73,7 +73,7 @@ function explainMissingCommands(send: RedisCommand): RedisCommand {
 
 function refuse(why: Message): never {
   throw createError(
-    "GUARD_REFUSED",
+    "TARGET_LACKS_CAPABILITY",
     why,
     say`if the store is a cache, add it to the "caches" parameter; otherwise count its writes with a command-ledger probe`,
   );
