@@ -73,7 +73,7 @@ describe("an application's tables in PostgreSQL", needs(whyNoPostgres), () => {
     expect(JSON.stringify(read)).not.toMatch(/private-value|firedrill/);
   });
 
-  test("tells renames from drops, and finds an emptied database", async () => {
+  test("tells renames from drops, and finds the tables that lost their rows", async () => {
     const tables = ["a", "b", "c", "schema_migrations"];
     const run = create(
       "billing",
@@ -91,7 +91,9 @@ describe("an application's tables in PostgreSQL", needs(whyNoPostgres), () => {
       "renamed billing.a billing.a2",
       "renamed billing.c x x2",
     ]);
-    expect(compareTables({ before, after }).losses).toEqual([]);
+    expect(compareTables({ before, after }).losses).toMatchObject([
+      { kind: "lost", tables: ["billing.b", "billing.c"] },
+    ]);
     run("DELETE FROM a2");
     const { losses } = compareTables({ before, after: await writer.readTables() });
     expect(losses).toMatchObject([{ kind: "lost", database: "billing", rowsBefore: 3 }]);

@@ -12,6 +12,7 @@ import { observeRelease } from "../runner/release/observe-release.ts";
 import { observeReplicas } from "../runner/replicas/observe-replicas.ts";
 import { observeStores } from "../runner/stores/observe-stores.ts";
 import { observeTables } from "../runner/tables/observe-tables.ts";
+import { requireReadableTables } from "../runner/tables/require-readable-tables.ts";
 
 export const runObservers: readonly ObserveRun[] = [
   observeTables,
@@ -20,6 +21,7 @@ export const runObservers: readonly ObserveRun[] = [
   observeWatched,
   maskTeamSecrets(observeFailures),
   observeStores,
+  requireReadableTables,
   (options) =>
     observeSurroundings(options, async (...args) =>
       (await import("../targets/kind/seal/seal.ts")).listBlocked(...args),

@@ -21,14 +21,14 @@ export interface TableChange {
   readonly oldPods?: readonly string[];
 }
 
-/** A database in which no table kept the application's rows. */
+/** Tables of one database that lost the application's rows, without the team's acceptance. */
 export interface DatabaseLoss {
-  /** `moved`: other tables gained about as many. `unknown`: some tables could not be counted. */
+  /** `moved`: other tables gained about as many. `unknown`: those could not be counted. */
   readonly kind: "lost" | "moved" | "unknown";
   /** It is `unknown`, because the team's own requests may have written the rows that are left. */
   readonly mayBeOurs?: true;
   readonly database: string;
-  /** Those that lost their rows, the largest first. */
+  /** The first few, the largest first. */
   readonly tables: readonly string[];
   readonly tableCount: number;
   readonly rowsBefore: number;
@@ -41,6 +41,8 @@ export interface UncheckedTables {
   /** The first few, with "DATABASE.*" for a database. Empty for the whole store. */
   readonly names: readonly string[];
   readonly count: number;
+  /** They had none of the application's rows to lose, or the team has accepted them. */
+  readonly isExempt?: true;
 }
 
 export interface TablesComparison {

@@ -2,13 +2,14 @@
 import type { RunRecord } from "../../../core/records/record.ts";
 import { joinSentences } from "../../../measure/fold/words.ts";
 import { type Blocks, list, paragraph, type Section } from "../../../report/document/model.ts";
+import { sentence } from "../../../text/layout.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
+import { describeObstacle } from "../core/table-obstacles.ts";
 import type { TableChange, TablesCompared } from "../core/table-records.ts";
 import {
   describeChange,
   describeLoss,
-  describeObstacle,
   describeUnchecked,
   hasTables,
   nameChange,
@@ -38,7 +39,10 @@ function describeStore(compared: TablesCompared): Blocks {
       ...changes.map(describeWithPods),
       ...(more > 0 ? [say`${counted(more, "more change")} not shown.`] : []),
       ...unchecked.map((each) =>
-        joinSentences(describeUnchecked(each, workload), describeObstacle(each.kind).advice),
+        joinSentences(
+          describeUnchecked(each, workload),
+          sentence(describeObstacle(each.kind).advice),
+        ),
       ),
     ]),
   ];

@@ -3,7 +3,12 @@
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../../test/simulator/model/cluster.ts";
 import { recreateOnRollout } from "../../../../test/simulator/model/objects.ts";
-import { runWithStore, type StoreScenario } from "../../../../test/simulator/stores.ts";
+import {
+  addStore,
+  removeStore,
+  runWithStore,
+  type StoreScenario,
+} from "../../../../test/simulator/stores.ts";
 import type { FakeKube } from "../../../../test/support/fake-kube.ts";
 import { inPostgres, type Tables } from "../../../../test/support/store-tables.ts";
 import type { Job } from "../../../core/kube/job-status.ts";
@@ -23,6 +28,7 @@ const NO_EMAIL = { ...SHOP, users: { rows: 5, columns: ["id"], columnIds: [1] } 
 interface Setting extends Pick<StoreScenario, "set" | "readings" | "workloads"> {
   /** The migration runs in a rollback, or only once the old pods are gone. */
   readonly when?: "rollback" | "late";
+  readonly before?: Tables;
   readonly leavesJob?: true;
   readonly restartsStore?: true;
 }
@@ -30,9 +36,9 @@ interface Setting extends Pick<StoreScenario, "set" | "readings" | "workloads"> 
 /** Runs a release whose Job leaves these tables. Null makes the store unreachable. */
 async function migrate(
   result: Tables | null,
-  { when, leavesJob, restartsStore, ...scenario }: Setting = {},
+  { when, before = SHOP, leavesJob, restartsStore, ...scenario }: Setting = {},
 ) {
-  let tables: Tables | null = SHOP;
+  let tables: Tables | null = before;
   let isMigrating = false;
   let hasOldPods = () => true;
   const requests: string[] = [];
@@ -87,7 +93,7 @@ test("a harmless migration passes, and is never counted while it runs", async ()
   expect(screen).toMatch(/demo\/queue tables +4 tables compared/);
   expect(tables).toMatchObject([{ to: "new", compared: 4, changes: [], unchecked: [] }]);
   expect(requests).toContain("list in a Job");
-  expect(requests.filter((each) => each.startsWith("count"))).toEqual(["count", "count"]);
+  expect(requests.filter((each) => each.startsWith("count"))).toEqual(["count", "count", "count"]);
 });
 
 test.each([undefined, "rollback"] as const)("emptied tables fail, in %s", async (when) => {
@@ -95,10 +101,54 @@ test.each([undefined, "rollback"] as const)("emptied tables fail, in %s", async 
   expect([outcome, row?.verdict, row?.writes?.lost]).toEqual(["failed", "missed", 0]);
   expect(row?.causes.map(({ id }) => id)).toEqual(["rows-deleted"]);
   for (const text of [screen, renderMarkdown(record)]) {
-    expect(text).toContain(`rows during the ${when ?? "upgrade"}`);
+    expect(text).toContain(`shop.users during the ${when ?? "upgrade"}`);
     expect(text).toContain("a migration in demo/migrate removed the rows");
   }
   expect(renderHtml(record, {})).toContain("table shop.orders (40 rows) was emptied");
+});
+
+const ACCEPT = "--set 'stores=demo/queue:accept=table shop.orders'";
+
+test("one emptied table fails, until the team accepts it as advised", async () => {
+  const red = await migrate({ ...SHOP, orders: 0 });
+  expect([red.outcome, red.screen]).toEqual(["failed", expect.stringContaining(ACCEPT)]);
+  const set = { stores: "demo/queue:accept=table shop.orders" };
+  const green = await migrate({ ...SHOP, orders: 0 }, { set });
+  expect(green.outcome).toBe("passed");
+  expect(green.screen).toContain("table shop.orders (40 rows) was emptied");
+  expect((await migrate(EMPTIED, { set })).outcome).toBe("failed");
+});
+
+test("a table that can't be read refuses the upgrade, until the team accepts it", async () => {
+  const before = { ...SHOP, orders: { rows: "row-security" } } as const;
+  const red = await migrate(before, { before });
+  expect([red.outcome, red.steps]).toEqual(["refused", []]);
+  expect(red.screen).toContain(ACCEPT);
+  const green = await migrate(before, { before, set: { stores: "queue:accept=table shop.*" } });
+  expect([green.outcome, green.notChecked?.[0]?.names]).toEqual(["passed", ["shop.orders"]]);
+});
+
+test("a store without rows can't lose any, even if it is down afterwards", async () => {
+  expect((await migrate(null, { before: EMPTIED })).outcome).toBe("passed");
+});
+
+test("a rollback may remove a store that the upgrade added", async () => {
+  let isThere = true;
+  const toggle = (kube: FakeKube) => {
+    (isThere ? removeStore : addStore)(kube, "queue");
+    isThere = !isThere;
+  };
+  const change = { hook: toggle, replaces: ["web"] };
+  const { last } = await runWithStore(["rollback"], {
+    set: { failedRequests: "9999" },
+    traits: { releases: { old: change, new: change } },
+    tables: () => {
+      if (!isThere) throw new Error("gone");
+      return inPostgres(SHOP);
+    },
+  });
+  const exempt = { unchecked: [{ kind: "unreachable", isExempt: true }] };
+  expect(last, last?.verdict).toMatchObject({ outcome: "passed", tables: [exempt] });
 });
 
 test("a store that lost the test rows too blames no migration", async () => {
@@ -138,22 +188,21 @@ test.each<[string, Tables | null, Setting, string]>([
   ["a policy", { ...SHOP, users: { rows: "row-security" } }, {}, "table shop.users in demo/queue"],
   ["a store that is down", null, {}, "the tables of demo/queue"],
   ["a Job that goes on", EMPTIED, { leavesJob: true }, "a hook or Job was running"],
-])("%s leaves tables unchecked, and none empty", async (_name, result, setting, words) => {
+])("%s is inconclusive, and empties no table", async (_name, result, setting, words) => {
   const { outcome, screen, tables, notChecked } = await migrate(result, setting);
-  expect([outcome, tables?.[0]?.changes]).toEqual(["passed", []]);
+  expect([outcome, tables?.[0]?.changes]).toEqual(["inconclusive", []]);
   expect(notChecked?.map(({ kind }) => kind)).toContain("table");
   expect(screen).toContain(words);
 });
 
-test("a loss beside an unreadable table is inconclusive", async () => {
-  const { outcome, screen } = await migrate({ ...EMPTIED, users: { rows: "permission" } });
-  expect(outcome).toBe("inconclusive");
-  expect(screen).toContain("set user= and secret= to a superuser");
+test("a loss beside an unreadable table fails", async () => {
+  const { outcome } = await migrate({ ...EMPTIED, users: { rows: "permission" } });
+  expect(outcome).toBe("failed");
 });
 
 test("no count is sent while a Job goes on", async () => {
   const { requests } = await migrate(SHOP, { leavesJob: true });
-  expect(requests.filter((each) => each.startsWith("count"))).toEqual(["count"]);
+  expect(requests.filter((each) => each.startsWith("count"))).toEqual(["count", "count"]);
 });
 
 test("a known failure of a store's requests doesn't cover its rows", async () => {

@@ -1,5 +1,5 @@
 // Adds what an upgrade or rollback did to the application's own tables to a run's verdict and
-// findings. Only a database that lost all of the application's rows fails.
+// findings. A table that lost its rows fails, and one that could not be compared is a doubt.
 
 import type { NotChecked } from "../../../../core/records/not-checked.ts";
 import { type CheckResult, worstVerdict } from "../../../../measure/checkers/checker.ts";

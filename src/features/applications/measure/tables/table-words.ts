@@ -4,6 +4,7 @@ import { joinSentences } from "../../../../measure/fold/words.ts";
 import { abbreviateList, joinTexts } from "../../../../text/lists.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import { MAX_COUNTED_ROWS } from "../../../databases/core/store-tables.ts";
+import { describeObstacle } from "../../core/table-obstacles.ts";
 import type {
   DatabaseLoss,
   TableChange,
@@ -56,38 +57,18 @@ export function describeVanished(compared: TablesCompared): Text | undefined {
 }
 
 export function describeLoss(loss: DatabaseLoss, compared: TablesCompared): Text {
-  const { kind, database, rowsBefore, rowsAfter } = loss;
+  const { kind, rowsBefore, rowsAfter } = loss;
   const [{ workload }, change] = [compared, nameChange(compared)];
   const tables = abbreviateCounted(loss.tables, loss.tableCount);
-  const counts = say`It had ${describeRows(rowsBefore)} before, and has ${describeRows(rowsAfter)} now. The rows were in ${tables}.`;
+  const counts = say`The count fell from ${describeRows(rowsBefore)} to ${describeRows(rowsAfter)}.`;
   const lead = {
-    lost: say`Database ${database} in ${workload} lost all of the application's rows during ${change}.`,
-    unknown: say`Database ${database} in ${workload} lost every row that Firedrill could count during ${change}.`,
-    moved: say`No table of database ${database} in ${workload} kept its rows during ${change}, but they may have been copied.`,
+    lost: say`The store ${workload} lost the rows of ${tables} during ${change}.`,
+    unknown: say`The rows of ${tables} in ${workload} vanished during ${change}, and the tables that may hold a copy could not be counted.`,
+    moved: say`The rows of ${tables} in ${workload} may have been copied to other tables during ${change}.`,
   }[kind];
-  const doubt = say`No table of database ${database} in ${workload} kept its rows during ${change}, and the suite's own requests may have written those that it has now.`;
-  return joinSentences(loss.mayBeOurs === true ? doubt : lead, counts);
-}
-
-export function describeObstacle(
-  kind: UncheckedTables["kind"],
-): Readonly<Record<"why" | "advice", Text>> {
-  const widen = say`In the "stores" parameter, set user= and secret= to a superuser.`;
-  const byCheck = say`Compare them with a command of your own: --set check=COMMAND.`;
-  return {
-    permission: { why: say`no permission{@tables}`, advice: widen },
-    "row-security": { why: say`row-level security`, advice: widen },
-    timeout: { why: say`locked or too slow`, advice: byCheck },
-    "too-many": { why: say`too many tables or databases`, advice: byCheck },
-    unreachable: {
-      why: say`not reachable{@tables}`,
-      advice: say`Check that the store is ready, and that its login may connect to each database.`,
-    },
-    job: {
-      why: say`a hook or Job was running`,
-      advice: say`Suspend long Jobs and CronJobs in the values that you test with.`,
-    },
-  }[kind];
+  return loss.mayBeOurs === true
+    ? say`The store ${workload} may have lost the rows of ${tables} during ${change}, because the suite's own requests may have written those that it has now.`
+    : joinSentences(lead, counts);
 }
 
 export function describeUnchecked({ kind, names, count }: UncheckedTables, workload: string): Text {

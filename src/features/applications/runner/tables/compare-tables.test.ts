@@ -22,7 +22,15 @@ test.each<[string, Tables, Tables, string | undefined]>([
   ["nothing changes", { users: 5 }, { users: 5 }, undefined],
   ["every table is emptied", { users: 5, notes: 9 }, { users: 0, notes: 0 }, "lost"],
   ["every table is dropped", { users: 5 }, {}, "lost"],
-  ["one table keeps its rows", { users: 1, notes: 900 }, { users: 1, notes: 0 }, undefined],
+  ["one table keeps its rows", { users: 1, notes: 900 }, { users: 1, notes: 0 }, "lost"],
+  ["one table is dropped", { users: 1, notes: 900 }, { users: 1 }, "lost"],
+  ["an empty table is dropped", { users: 1, notes: 0 }, { users: 1 }, undefined],
+  ["another table grows", { notes: 5, visits: 9 }, { notes: 0, visits: 90 }, "lost"],
+  ["a table is merged into another", { admins: 5, users: 9 }, { users: 14 }, "moved"],
+  ["most rows are copied", { users: 50 }, { people: 30 }, "moved"],
+  ["only another table is copied", { users: 50, notes: 5 }, { people: 50 }, "lost"],
+  ["an unrelated table is seeded", { users: 5 }, { lands: { rows: 200, columns: ["id"] } }, "lost"],
+  ["a new table is unreadable", { users: 5 }, { people: { rows: "timeout" } }, "unknown"],
   ["it had no rows", { users: 0 }, {}, undefined],
   [
     "only the migrations stay",
@@ -57,7 +65,7 @@ test.each<[string, Tables, Tables, string | undefined]>([
   ["a new table gets a seed", { users: 50 }, { users: 0, settings: 2 }, "lost"],
   ["a new migrations table fills", { users: 2 }, { users: 0, knex_migrations: 9 }, "lost"],
   ["new rows follow a TRUNCATE", { notes: 100 }, { notes: truncated(3) }, "lost"],
-  ["a table is rebuilt", { users: 2, log: 90 }, { users: truncated(2), log: 0 }, undefined],
+  ["a table is rebuilt", { users: 2, log: 90 }, { users: truncated(2), log: 90 }, undefined],
   ["most rows are deleted", { notes: 100 }, { notes: 3 }, undefined],
   [
     "the application begins anew",
@@ -76,7 +84,7 @@ test.each<[string, Tables, Tables, string | undefined]>([
     "the rest is unreadable",
     { users: 5, notes: 5 },
     { users: 0, notes: { rows: "row-security" } },
-    "unknown",
+    "lost",
   ],
 ])("if %s", (_name, before, after, kind) => {
   expect(compare(inPostgres(before), inPostgres(after)).losses[0]?.kind).toBe(kind);
@@ -111,6 +119,34 @@ test.each([
     after: inPostgres({ users: 0 }),
   });
   expect(losses.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test("a rollback may drop the upgrade's table, but not empty an earlier one", () => {
+  const rollBack = (after: Tables) =>
+    compareTables({
+      original: inPostgres({ users: 5, notes: 9 }),
+      before: inPostgres({ users: 5, notes: 9, plans: 3 }),
+      after: inPostgres(after),
+    }).losses.flatMap(({ tables }) => tables);
+  expect(rollBack({ users: 5, notes: 9 })).toEqual([]);
+  expect(rollBack({ users: 5, notes: 0 })).toContain("shop.notes");
+});
+
+test("an exact copy belongs to its own table, and not to a larger one", () => {
+  const { losses } = compare(inPostgres({ users: 60, notes: 100 }), inPostgres({ people: 60 }));
+  expect(losses).toMatchObject([{ kind: "lost", tables: ["shop.notes"] }, { kind: "moved" }]);
+});
+
+test("an unread table is exempt if it had no rows of the application", () => {
+  const locked = { rows: "timeout" } as const;
+  const { unchecked } = compare(
+    inPostgres({ users: 5, notes: 0, jobs: 5 }),
+    inPostgres({ users: locked, notes: locked, jobs: locked }),
+  );
+  expect(unchecked.map(({ names, isExempt }) => [names, isExempt])).toEqual([
+    [["shop.users"], undefined],
+    [["shop.notes", "shop.jobs"], true],
+  ]);
 });
 
 test("PostgreSQL tells a rename from a drop", () => {
@@ -213,10 +249,11 @@ test.each<[Record<string, string[]>, string[]]>([
 test.each<[string, Tables, string | undefined]>([
   ["a DELETE, and one write", { users: 0, orders: 1 }, "lost"],
   ["a TRUNCATE, and 20 writes", { users: truncated(0), orders: truncated(20) }, "lost"],
-  ["new tables, and 23 writes", { users: recreated(0), orders: recreated(23) }, "unknown"],
-  ["a DELETE that PostgreSQL counted", { users: 0, orders: { rows: 41, deleted: 40 } }, "unknown"],
+  ["new tables, and 23 writes", { users: 5, orders: recreated(23) }, "unknown"],
+  ["a DELETE that PostgreSQL counted", { users: 5, orders: { rows: 41, deleted: 40 } }, "unknown"],
   ["a copy, and 20 writes", { people: 5, sales: 60 }, "moved"],
-  ["one emptied table, and 20 writes", { users: 0, orders: 60 }, undefined],
+  ["one emptied table, and 20 writes", { users: 0, orders: 60 }, "lost"],
+  ["20 writes alone", { users: 5, orders: 60 }, undefined],
 ])("the suite's own writes hide no loss: %s", (_, after, kind) => {
   const before = inPostgres({ users: 5, orders: { rows: 40, deleted: 0 } });
   const { losses } = compareTables({ before, after: inPostgres(after), ownWrites: 25 });

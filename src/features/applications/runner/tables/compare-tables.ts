@@ -1,7 +1,7 @@
 // Compares two readings of a store's tables: what was dropped, renamed or emptied, and what could
 // not be read.
 
-import type { UnreadReason } from "../../../databases/core/store-tables.ts";
+import type { StoreTables, UnreadReason } from "../../../databases/core/store-tables.ts";
 import type { TableChange, TablesComparison, UncheckedTables } from "../../core/table-records.ts";
 import { findLosses } from "./find-losses.ts";
 import {
@@ -12,11 +12,13 @@ import {
   type Pairing,
   type PlacedTable,
   pairTables,
+  placeTables,
   type Readings,
   rowsAfter,
   seesLess,
   type TablePair,
 } from "./pair-tables.ts";
+import { isAccepted, isAtStake } from "./table-roles.ts";
 import { listLostColumns, nameKey, type Sighting, type VanishedName } from "./vanished-names.ts";
 
 /** These keep a journal small, whatever the number of tables. */
@@ -57,6 +59,25 @@ export function compareTables(
     changeCount: changes.length,
     losses: findLosses(pairing, readings),
     unchecked: listUnchecked(pairing, readings),
+  };
+}
+
+/** The comparison of a store that didn't answer before the change, or after it. */
+export function describeUnreached(
+  before: StoreTables | null,
+  accept: readonly string[],
+): TablesComparison {
+  const isExempt =
+    before === null
+      ? isAccepted("*", accept)
+      : !placeTables(before).some((table) => isAtStake(table, accept));
+  return {
+    compared: 0,
+    withRows: 0,
+    changes: [],
+    changeCount: 0,
+    losses: [],
+    unchecked: [{ kind: "unreachable", names: [], count: 0, ...(isExempt && { isExempt }) }],
   };
 }
 
@@ -120,7 +141,7 @@ function rankChange({ oldPods, rowsBefore = 0 }: TableChange): number {
 
 function listUnchecked(
   { pairs }: Pairing,
-  { before, after }: Readings,
+  { before, after, accept }: Readings,
 ): readonly UncheckedTables[] {
   const databases = new Map<string, UncheckedTables["kind"]>();
   for (const { name, unread } of [...after.databases, ...before.databases])
@@ -129,20 +150,34 @@ function listUnchecked(
     .filter((pair) => !(pair.before.isView || databases.has(pair.before.database)))
     .flatMap((pair) => {
       const kind = findObstacle(pair);
-      return kind === undefined ? [] : [{ kind, name: labelTable(pair.before) }];
+      const isExempt = !isAtStake(pair.before, accept);
+      return kind === undefined ? [] : [{ kind, name: labelTable(pair.before), isExempt }];
     });
   // PostgreSQL's own database is often closed to an application's user.
   if (before.databases.some(({ name, unread }) => name === "postgres" && unread === "unreachable"))
     databases.delete("postgres");
+  const atStake = new Set([
+    ...pairs.flatMap((pair) => (isAtStake(pair.before, accept) ? pair.before.database : [])),
+    ...before.databases.flatMap(({ name, unread }) =>
+      unread === undefined || isAccepted(`${labelName(name)}.*`, accept) ? [] : name,
+    ),
+  ]);
   const all = [
-    ...[...databases].map(([name, kind]) => ({ kind, name: `${labelName(name)}.*` })),
+    ...[...databases].map(([name, kind]) => ({
+      kind,
+      name: `${labelName(name)}.*`,
+      isExempt: !atStake.has(name),
+    })),
     ...tables,
   ];
-  return [...Map.groupBy(all, ({ kind }) => kind)].map(([kind, same]) => ({
-    kind,
-    names: same.slice(0, MAX_UNCHECKED).map(({ name }) => name),
-    count: same.length,
-  }));
+  return [...Map.groupBy(all, ({ kind }) => kind)].flatMap(([kind, own]) =>
+    [...Map.groupBy(own, ({ isExempt }) => isExempt)].map(([isExempt, same]) => ({
+      kind,
+      names: same.slice(0, MAX_UNCHECKED).map(({ name }) => name),
+      count: same.length,
+      ...(isExempt && { isExempt }),
+    })),
+  );
 }
 
 /** A reading has no counts at all if a Job was running. */

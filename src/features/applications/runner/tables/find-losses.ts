@@ -1,6 +1,5 @@
-// Finds the databases that lost all of the application's rows in an upgrade or rollback.
+// Finds the tables that lost the application's rows in an upgrade or rollback.
 
-import type { StoreTables } from "../../../databases/core/store-tables.ts";
 import type { DatabaseLoss } from "../../core/table-records.ts";
 import {
   countedRows,
@@ -14,81 +13,137 @@ import {
   rowsAfter,
   type TablePair,
 } from "./pair-tables.ts";
-import { holdsData, isDrained } from "./table-roles.ts";
+import { holdsData, isAtStake, isDrained } from "./table-roles.ts";
 
 const MAX_NAMES = 10;
+/** Nearly every table has these, so they don't show where its rows came from. */
+const COMMON_COLUMN = /^(?:id|(?:created|inserted|updated|deleted)_?at)$/i;
 
-export function findLosses(
-  { pairs, added }: Pairing,
-  { before, after, original, ownWrites = 0 }: Readings,
-): readonly DatabaseLoss[] {
+/** The rows that a table gained, and that no lost table has been matched with yet. */
+interface Gain {
+  readonly table: PlacedTable;
+  /** The table had no rows before. */
+  readonly isFresh: boolean;
+  rows: number;
+}
+
+/** `ours`: the team's own requests may have written the rows that look like a copy. */
+type Ending = DatabaseLoss["kind"] | "ours";
+
+export function findLosses(pairing: Pairing, readings: Readings): readonly DatabaseLoss[] {
+  const { before, after, accept, ownWrites = 0 } = readings;
   const known = new Set(before.databases.map(({ name }) => name));
-  const unreadNew = after.databases.filter(({ name, unread }) => unread && !known.has(name));
-  const isSeed = original === undefined ? () => false : findSeeds(original);
-  const data = pairs.filter(
-    (pair) => holdsData(pair.before) && !isDrained(pair) && !isSeed(pair.before),
+  const hasUnreadNew = after.databases.some(({ name, unread }) => unread && !known.has(name));
+  const isSeed = findSeeds(readings);
+  const gains = listGains(pairing);
+  const isExact = (pair: TablePair): boolean => gains.some(({ rows }) => rows === held(pair));
+  const endings = pairing.pairs
+    .filter((pair) => isAtStake(pair.before, accept) && hasLostRows(pair, ownWrites))
+    .filter((pair) => !(isDrained(pair) || isSeed(pair.before)))
+    // An exact copy is matched first, so that no other table takes its rows.
+    .map((pair) => ({ pair, rank: Number(isExact(pair)) }))
+    .toSorted((a, b) => b.rank - a.rank || held(b.pair) - held(a.pair))
+    .map(({ pair }) => {
+      const { database } = pair.before;
+      const isNear = (table: PlacedTable): boolean =>
+        table.database === database || !known.has(table.database);
+      const near = gains.filter(({ table }) => isNear(table));
+      const ending = followRows(pair, near, ownWrites);
+      const mayBeHidden =
+        hasUnreadNew ||
+        pairing.added.some(
+          (table) => holdsData(table) && isNear(table) && countedRows(table) === undefined,
+        );
+      return { pair, database, ending: ending === "lost" && mayBeHidden ? "unknown" : ending };
+    });
+  return [...Map.groupBy(endings, ({ database }) => database)].flatMap(([database, own]) =>
+    (["lost", "unknown", "ours", "moved"] as const).flatMap((wanted) => {
+      const pairs = own.flatMap(({ pair, ending }) => (ending === wanted ? pair : []));
+      return pairs.length === 0 ? [] : recordLoss(database, wanted, pairs);
+    }),
   );
-  return [...Map.groupBy(data, (pair) => pair.before.database)].flatMap(([database, own]) => {
-    const newTables = added.filter(
-      (table) => holdsData(table) && (table.database === database || !known.has(table.database)),
-    );
-    const newCounts = [...newTables.map(countedRows), ...unreadNew.map(() => undefined)];
-    return findLoss(database, own, newCounts, ownWrites) ?? [];
-  });
 }
 
-/** A rollback may drop the tables that the upgrade added to a database without data. */
-function findSeeds(original: StoreTables): (table: PlacedTable) => boolean {
-  const tables = placeTables(original);
-  const keys = new Set(tables.map(({ key }) => key));
-  const mayHaveData = new Set([
-    ...tables.filter((table) => holdsData(table) && table.rows !== 0).map((each) => each.database),
-    ...original.databases.flatMap(({ name, unread }) => (unread === undefined ? [] : name)),
-  ]);
-  return ({ key, database }) => !(keys.has(key) || mayHaveData.has(database));
-}
-
-function findLoss(
-  database: string,
-  pairs: readonly TablePair[],
-  newCounts: readonly (number | undefined)[],
-  ownWrites: number,
-): DatabaseLoss | undefined {
-  const held = (pair: TablePair): number => countedRows(pair.before) ?? 0;
-  const losing = pairs.filter(hasShrunk).toSorted((a, b) => held(b) - held(a));
-  if (losing.length === 0 || pairs.some((pair) => hasKeptRows(pair, ownWrites))) return undefined;
-  const counts = [...pairs.map(rowsAfter), ...newCounts];
-  const rows = {
-    rowsBefore: pairs.reduce((sum, pair) => sum + held(pair), 0),
-    rowsAfter: counts.reduce<number>((sum, count) => sum + (count ?? 0), 0),
-  };
-  const isMostLeft = (left: number): boolean => 2 * left >= rows.rowsBefore;
-  const isMoved = isMostLeft(rows.rowsAfter - ownWrites);
-  const mayBeOurs = !isMoved && isMostLeft(rows.rowsAfter);
-  const ifNotMoved = mayBeOurs || counts.includes(undefined) ? "unknown" : "lost";
-  return {
-    kind: isMoved ? "moved" : ifNotMoved,
-    ...(mayBeOurs && { mayBeOurs }),
-    database: labelName(database),
-    tables: losing.slice(0, MAX_NAMES).map((pair) => labelTable(pair.before)),
-    tableCount: losing.length,
-    ...rows,
-  };
+function held({ before }: TablePair): number {
+  return countedRows(before) ?? 0;
 }
 
 /**
- * Whether a table still has rows from before. Those of a table that was truncated or created again
- * may be new, such as the administrator that an application adds to an empty database. So may those
- * of a table that lost rows while Firedrill's requests were adding others.
+ * Whether a table's rows are gone. Those that it has now may be new: the administrator that an
+ * application adds to a truncated table, or the writes of the team's own requests.
  */
-function hasKeptRows(pair: TablePair, ownWrites: number): boolean {
+function hasLostRows(pair: TablePair, ownWrites: number): boolean {
   const { before, after } = pair;
-  if (before.rows === 0 || after === undefined || (countedRows(after) ?? 0) === 0) return false;
+  const [had, left] = [held(pair), rowsAfter(pair)];
+  if (had === 0 || left === undefined) return false;
+  if (after === undefined || (hasShrunk(pair) && left <= ownWrites)) return true;
   const isRecreated = before.instance !== undefined && before.id !== after.id;
   const isRebuilt =
     before.file !== undefined && after.file !== undefined && before.file !== after.file;
-  const [held = 0, left = 0] = [countedRows(before), countedRows(after)];
-  const isRefilled = left < held && left <= ownWrites;
-  const wasDeleted = held > 0 && (after.deleted ?? 0) - (before.deleted ?? Infinity) >= held;
-  return !(isRecreated || isRefilled || wasDeleted || (isRebuilt && hasShrunk(pair)));
+  const wasDeleted = (after.deleted ?? 0) - (before.deleted ?? Infinity) >= had;
+  return (wasDeleted || (left < had && (isRecreated || isRebuilt))) && 2 * (left - ownWrites) < had;
+}
+
+/** A rollback may drop the tables that the upgrade added, if it brings the earlier data back. */
+function findSeeds({ original, after, accept }: Readings): (table: PlacedTable) => boolean {
+  if (original === undefined) return () => false;
+  const tables = placeTables(original);
+  const keys = new Set(tables.map(({ key }) => key));
+  const filled = new Set(placeTables(after).flatMap(({ key, rows }) => (rows === 0 ? [] : key)));
+  const mayLackData = new Set([
+    ...tables
+      .filter((table) => isAtStake(table, accept) && !filled.has(table.key))
+      .map(({ database }) => database),
+    ...original.databases.flatMap(({ name, unread }) => (unread === undefined ? [] : name)),
+  ]);
+  return ({ key, database }) => !(keys.has(key) || mayLackData.has(database));
+}
+
+function listGains({ pairs, added }: Pairing): readonly Gain[] {
+  return [
+    ...added.map((table) => ({ table, isFresh: true, rows: countedRows(table) ?? 0 })),
+    ...pairs.flatMap(({ before, after: table }) => {
+      const had = countedRows(before);
+      if (table === undefined || had === undefined) return [];
+      return { table, isFresh: had === 0, rows: (countedRows(table) ?? 0) - had };
+    }),
+  ].filter(({ table, rows }) => holdsData(table) && rows > 0);
+}
+
+/**
+ * Looks for a copy of a table's rows, and takes it out of `gains`. A table that had rows already
+ * may grow in normal use, so it counts only if it gained exactly as many.
+ */
+function followRows(pair: TablePair, gains: readonly Gain[], ownWrites: number): Ending {
+  const had = held(pair);
+  const exact = gains.find(({ rows }) => rows === had);
+  const columns = pair.before.columns.filter((column) => !COMMON_COLUMN.test(column));
+  const copies = exact
+    ? [exact]
+    : gains.filter(
+        ({ table, isFresh }) => isFresh && columns.some((each) => table.columns.includes(each)),
+      );
+  const found = copies.reduce((sum, { rows }) => sum + rows, rowsAfter(pair) ?? 0);
+  if (2 * found < had) return "lost";
+  let missing = had;
+  for (const copy of copies) {
+    const taken = Math.min(copy.rows, missing);
+    copy.rows -= taken;
+    missing -= taken;
+  }
+  return exact !== undefined || 2 * (found - ownWrites) >= had ? "moved" : "ours";
+}
+
+function recordLoss(database: string, ending: Ending, pairs: readonly TablePair[]): DatabaseLoss {
+  return {
+    ...(ending === "ours" ? { kind: "unknown", mayBeOurs: true } : { kind: ending }),
+    database: labelName(database),
+    tables: pairs
+      .toSorted((a, b) => held(b) - held(a))
+      .slice(0, MAX_NAMES)
+      .map(({ before }) => labelTable(before)),
+    tableCount: pairs.length,
+    rowsBefore: pairs.reduce((sum, pair) => sum + held(pair), 0),
+    rowsAfter: pairs.reduce((sum, pair) => sum + (rowsAfter(pair) ?? 0), 0),
+  };
 }

@@ -12,20 +12,11 @@ import type { StoreTables } from "../../../databases/core/store-tables.ts";
 import { isReleaseChange, isReleaseStep, readReleaseAct } from "../../core/release-acts.ts";
 import type { TablesComparison } from "../../core/table-records.ts";
 import type { SqlStore } from "../stores/sql-stores.ts";
-import { compareTables } from "./compare-tables.ts";
+import { compareTables, describeUnreached } from "./compare-tables.ts";
 import { listServingPods, pickClients } from "./old-pods.ts";
 import { type CataloguePoll, pollCatalogue } from "./poll-catalogue.ts";
 import { listRunningJobs } from "./running-jobs.ts";
 import { createCensusTaker, type TakeCensus } from "./take-census.ts";
-
-const UNREACHED: TablesComparison = {
-  compared: 0,
-  withRows: 0,
-  changes: [],
-  changeCount: 0,
-  losses: [],
-  unchecked: [{ kind: "unreachable", names: [], count: 0 }],
-};
 
 interface Watch {
   readonly kube: KubeClient;
@@ -98,9 +89,12 @@ async function watchTables(
         const after = later.get(store) ?? null;
         const original = store.rememberFirst(before);
         if (poll !== null && after !== null) await bestEffort(poll.note(after, signal));
+        // The old release doesn't have a store that the upgrade added.
+        const onlyInNew = result.to === "old" ? workloads.removed : workloads.added;
+        const accept = onlyInNew.includes(store.workloads[0]) ? ["table *"] : store.accept;
         const comparison =
           before === null || after === null || poll === null
-            ? UNREACHED
+            ? describeUnreached(before, accept)
             : compareStore(store, { before, after, original, poll, ownWrites }, result);
         journal.append({
           type: "tables.compared",
@@ -137,6 +131,7 @@ function compareStore(
     before,
     after,
     ownWrites,
+    accept: store.accept,
     ...(to === "old" && original !== null && { original }),
   };
   return compareTables(readings, sightings);

@@ -13,6 +13,8 @@ export interface Readings {
   readonly original?: StoreTables | undefined;
   /** The most writes that the team's own requests sent between the two. Each may have added a row. */
   readonly ownWrites?: number;
+  /** The store's `accept` settings, such as "table shop.drafts". */
+  readonly accept?: readonly string[];
 }
 
 export interface PlacedTable extends StoreTable {

@@ -1,7 +1,7 @@
 // Tells the application's data from tables whose rows say nothing about it: a migration tool's
 // records, and queues, sessions or caches, which empty in normal use.
 
-import { countedRows, type PlacedTable, type TablePair } from "./pair-tables.ts";
+import { countedRows, labelTable, type PlacedTable, type TablePair } from "./pair-tables.ts";
 
 const BOOKKEEPING = new RegExp(
   [
@@ -43,4 +43,17 @@ export function isDrained({ before, after }: TablePair): boolean {
 
 export function holdsData(table: PlacedTable): boolean {
   return !(table.isView || isBookkeeping(table) || isNamedTransient(table));
+}
+
+/** Whether the team lets this table lose its rows. A `*` at the end of a setting matches the rest. */
+export function isAccepted(name: string, accept: readonly string[] = []): boolean {
+  const wanted = `table ${name}`;
+  return accept.some((each) =>
+    each.endsWith("*") ? wanted.startsWith(each.slice(0, -1)) : wanted === each,
+  );
+}
+
+/** Whether a table may hold rows that a release has to keep. */
+export function isAtStake(table: PlacedTable, accept?: readonly string[]): boolean {
+  return holdsData(table) && table.rows !== 0 && !isAccepted(labelTable(table), accept);
 }
