@@ -9,6 +9,7 @@ import { formatDuration } from "../../../util/duration.ts";
 export const progressLines = [
   {
     lines: {
+      "cronjobs.unread": null,
       "cronjob.changed": null,
       "cronjob.starting": ({ data: { cronJob, release, limitMs } }) => ({
         kind: "detail",

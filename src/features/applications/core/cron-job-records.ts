@@ -1,6 +1,7 @@
 // A run's records of the CronJobs that an upgrade changed. All names are "NAMESPACE/NAME".
 
 import type { ChangedObject } from "../../../core/application/release.ts";
+import type { FromMessage } from "../../../core/records/recorded.ts";
 import type { Message } from "../../../text/say.ts";
 
 /** A CronJob whose spec differs after an upgrade, or a ConfigMap or Secret that it uses. */
@@ -44,6 +45,8 @@ declare module "../../../core/records/event.ts" {
   interface EventsByOwner {
     readonly cronJobs:
       | { readonly type: "cronjob.changed"; readonly data: CronJobChanged }
+      /** The CronJobs could not be read after the upgrade. */
+      | { readonly type: "cronjobs.unread"; readonly data: FromMessage & { readonly why: string } }
       | { readonly type: "cronjob.starting"; readonly data: CronJobStarting }
       | { readonly type: "cronjob.ran"; readonly data: CronJobRan };
   }

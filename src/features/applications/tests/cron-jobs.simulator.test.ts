@@ -4,6 +4,7 @@ import { crashAt, takePoint } from "../../../../test/simulator/crash-points.ts";
 import { at, drill, listEvents } from "../../../../test/simulator/drill.ts";
 import { modelAdapters, type Scenario } from "../../../../test/simulator/simulate.ts";
 import type { FakeKube } from "../../../../test/support/fake-kube.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
 import type { Job } from "../../../core/kube/job-status.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
 import { foldRun } from "../../../measure/fold/fold.ts";
@@ -28,6 +29,7 @@ interface Case extends Pick<Scenario, "set" | "onEvent"> {
   readonly isSealed?: boolean;
   readonly blocked?: readonly string[] | null;
   readonly rejection?: string;
+  readonly isUnreadable?: true;
   readonly afterUpgrade?: (kube: FakeKube) => void;
 }
 
@@ -53,11 +55,13 @@ async function endJob(
 }
 
 async function upgrade({ old = {}, next = {}, isSealed = true, blocked = [], ...rest }: Case) {
-  const { rejection, afterUpgrade, ...scenario } = rest;
+  const { rejection, afterUpgrade, isUnreadable, ...scenario } = rest;
+  let isDenied = false;
   const created: Job[] = [];
   const hook = async (kube: FakeKube) => {
     install(kube, "new", next);
     afterUpgrade?.(kube);
+    isDenied = isUnreadable === true;
   };
   const changes = [
     { apiVersion: "batch/v1", kind: "CronJob", metadata: { name: "report", namespace } },
@@ -80,8 +84,13 @@ async function upgrade({ old = {}, next = {}, isSealed = true, blocked = [], ...
       const changingCronJobs = old && next && !next.suspend ? ["demo/report"] : [];
       const releases = target.releases && { ...target.releases, isSealed, changingCronJobs };
       const watchBlocked = async () => async () => blocked ?? Promise.reject(new Error("no log"));
+      const api = target.kube as KubeClient;
+      const list: KubeClient["list"] = (resource, ...args) =>
+        isDenied && resource === "cronjobs.batch"
+          ? Promise.reject(new Error("denied"))
+          : api.list(resource, ...args);
       return {
-        target: { ...target, ...(releases && { releases }) },
+        target: { ...target, kube: { ...api, list }, ...(releases && { releases }) },
         adapters: { ...modelAdapters(world), watchBlocked },
       };
     },
@@ -91,6 +100,7 @@ async function upgrade({ old = {}, next = {}, isSealed = true, blocked = [], ...
   return {
     ...run,
     created,
+    record,
     row,
     measured: messageText(row?.measured ?? ""),
     ran: created.map(({ metadata }) => metadata.annotations?.["release"]).join(" "),
@@ -157,14 +167,26 @@ test.each<[string, Case, string, string, RegExp]>([
   ["could reach real systems", { isSealed: false }, "inconclusive", "", /runCronJobs=true/],
 ])("a CronJob that %s", async (_name, given, verdict, ran, measured) => {
   const run = await upgrade(given);
+  const unmet = verdict === "missed" ? "failed" : "inconclusive";
   expect(run, run.summary).toMatchObject({
-    outcome: verdict === "missed" ? "failed" : "passed",
+    outcome: verdict === "met" || ran === "" ? "passed" : unmet,
     row: { name: "demo/report", verdict },
     measured: expect.stringMatching(measured),
     ran,
     isUnchecked: verdict === "inconclusive",
     left: [],
   });
+});
+
+test("a CronJob without a verdict names the way to leave it out", async () => {
+  const { record } = await upgrade({ old: FAILS, next: FAILS });
+  expect(messageText(record.findings[0]?.next?.text ?? "")).toContain("workloads=all,-demo/report");
+});
+
+test("CronJobs that can't be read after the upgrade are a doubt", async () => {
+  const run = await upgrade({ isUnreadable: true });
+  expect([run.outcome, run.ran]).toEqual(["inconclusive", "old"]);
+  expect(run.summary).toContain("whether the release changed a CronJob");
 });
 
 test("the old version ends before the probes start, and the new one starts after they stop", async () => {
@@ -197,7 +219,8 @@ test.each([
       kube.put("jobs", { metadata: { name: "report-1", namespace, annotations, ownerReferences } });
     },
   });
-  expect(run).toMatchObject({ outcome: "passed", row: { verdict }, ran });
+  const outcome = verdict === "met" ? "passed" : verdict;
+  expect(run).toMatchObject({ outcome, row: { verdict }, ran });
   const [cronJob] = run.world.cluster().kube.all<CronJob>("cronjobs.batch");
   const held = run.created.slice(2).map(({ metadata }) => ({ uid: metadata.uid }));
   expect(cronJob?.status?.active ?? []).toMatchObject(held);

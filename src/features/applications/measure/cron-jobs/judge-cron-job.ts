@@ -1,6 +1,8 @@
 // Gives each CronJob that an upgrade changed its result. A failure counts only if the old version
 // succeeded and the seal blocked nothing, because a test cluster lacks much that such jobs need.
+// Any other failure is inconclusive.
 
+import type { Verdict } from "../../../../core/outcome.ts";
 import type { Collected } from "../../../../measure/fold/collect.ts";
 import { joinSentences } from "../../../../measure/fold/words.ts";
 import { sentence } from "../../../../text/layout.ts";
@@ -8,36 +10,38 @@ import { abbreviateList } from "../../../../text/lists.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import type { CronJobChanged, CronJobRan } from "../../core/cron-job-records.ts";
+import { listReleaseSteps } from "../release/release-steps.ts";
 
 /** A new version that runs out of time fails only if the old one needed less than this share of it. */
 const AMPLE_SHARE = 0.5;
 
 interface Result {
-  /** Null if it has none. */
-  readonly verdict: "met" | "missed" | null;
+  /** Null if it was not meant to run. */
+  readonly verdict: Verdict | null;
   readonly measured: Text;
   readonly because: Text;
 }
 
-export interface JudgedCronJob extends CronJobChanged, Result {
-  /** Its new version was started, and did not succeed. */
-  readonly isInTrouble: boolean;
-}
+export type JudgedCronJob = CronJobChanged & Result;
 
 export function judgeCronJobs({ entries }: Pick<Collected, "entries">): readonly JudgedCronJob[] {
   const runs = entries.flatMap(({ type, data }) => (type === "cronjob.ran" ? [data] : []));
+  const isReleased = listReleaseSteps({ entries }).every(({ status }) => status === "done");
   return entries.flatMap(({ type, data }) => {
     if (type !== "cronjob.changed") return [];
     const [old, now] = ["old", "new"].map((wanted) =>
       runs.find(({ cronJob, release }) => cronJob === data.cronJob && release === wanted),
     );
-    const result = now === undefined ? describeSkip(data) : judgeRun(data, now, old);
-    return [{ ...data, ...result, isInTrouble: now !== undefined && now.status !== "succeeded" }];
+    const result = now === undefined ? describeSkip(data, isReleased) : judgeRun(data, now, old);
+    return [{ ...data, ...result }];
   });
 }
 
-function describeSkip({ cronJob, skipped }: CronJobChanged): Result {
-  const row = (measured: Text, because: Text): Result => ({ verdict: null, measured, because });
+function describeSkip({ cronJob, skipped }: CronJobChanged, isReleased: boolean): Result {
+  // A release that didn't go through has a result of its own.
+  const wasDue = isReleased && (skipped === undefined || skipped === "not-in-place");
+  const verdict = wasDue ? "inconclusive" : null;
+  const row = (measured: Text, because: Text): Result => ({ verdict, measured, because });
   switch (skipped ?? "ended") {
     case "removed":
       return row(say`CronJob removed`, say`The release removed CronJob ${cronJob}.`);
@@ -79,7 +83,7 @@ function judgeRun(changed: CronJobChanged, now: CronJobRan, old: CronJobRan | un
     };
   if (status === "unjudged")
     return {
-      verdict: null,
+      verdict: "inconclusive",
       measured: say`CronJob could not be run`,
       because: explain(say`CronJob ${cronJob} has no verdict.`),
     };
@@ -93,7 +97,7 @@ function judgeRun(changed: CronJobChanged, now: CronJobRan, old: CronJobRan | un
   const doubt = findDoubt(changed, now, old);
   if (doubt !== null)
     return {
-      verdict: null,
+      verdict: "inconclusive",
       measured: say`${figure}; ${doubt}`,
       because: explain(say`${what}, but it gets no verdict, because ${doubt}.`),
     };

@@ -11,7 +11,6 @@ import { recordField } from "../../../../core/records/recorded.ts";
 import type { Journal } from "../../../../journal/journal.ts";
 import type { RunObserver } from "../../../../runner/run/observer.ts";
 import type { RunOptions } from "../../../../runner/run-options.ts";
-import { say } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { parseDuration } from "../../../../util/duration.ts";
 import type { CronJobChanged } from "../../core/cron-job-records.ts";
@@ -73,18 +72,18 @@ export function observeCronJobs(
         limitMs: settings.limitMs,
         watchSeal: isSealed ? watchSeal : undefined,
       };
-      let before: readonly KubeObject[] | null = null;
+      let before: readonly KubeObject[] = [];
       return {
         beforeGuards: async () => {
-          before = await readOrWarn(kube, journal, stop.signal);
+          before = await readCronJobs(kube, stop.signal);
           if (settings.isAllowed && releases.canChange("new")) {
             const names = changingCronJobs.filter((each) => !settings.leavesOut(each));
-            await runOldVersions(before ?? [], names, context, stop.signal);
+            await runOldVersions(before, names, context, stop.signal);
           }
         },
         afterRecovery: async () => {
-          const after = before && (await readOrWarn(kube, journal, stop.byUser));
-          if (before === null || after === null) return;
+          const after = await readOrRecord(kube, journal, stop.byUser);
+          if (after === null) return;
           const findSkip = (change: CronJobChange) =>
             findReasonToSkip(change, settings, isNew && isBack);
           await runNewVersions(compareCronJobs(before, after), findSkip, context, stop.byUser);
@@ -105,11 +104,10 @@ function readSettings({ lookups = [] }: Playbook, isSealed: boolean): Settings {
   };
 }
 
-async function readOrWarn(kube: KubeClient, journal: Journal, signal: AbortSignal) {
+async function readOrRecord(kube: KubeClient, journal: Journal, signal: AbortSignal) {
   return await readCronJobs(kube, signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    const text = say`could not check whether the release changed a CronJob: ${errorSummary(error)}`;
-    journal.append({ type: "note", data: { kind: "warning", ...recordField("text", text) } });
+    journal.append({ type: "cronjobs.unread", data: recordField("why", errorSummary(error)) });
     return null;
   });
 }
