@@ -109,6 +109,58 @@ test.each<[string, now: Amount[], before: Amount[], string[]]>([
   expect(judge(now, before)).toEqual(saying(...expected, "enough yes"));
 });
 
+const kind = (name: string, count: number, live: number | null = null, part = "etcd"): Amount => ({
+  part,
+  name,
+  unit: "objects",
+  count,
+  live,
+});
+const keys = (total: number, durable: number): Amount[] => [
+  { ...kind("", total), unit: "keys" },
+  { ...kind("durable keys", durable), unit: "keys" },
+];
+const namespace = (name: string): Amount => kind("Secret", 60, null, `Namespace ${name}`);
+const FEW = kind("services", 5, 5);
+
+test.each<[string, now: Amount[], before: Amount[], ignore: string | null]>([
+  ["most keys are gone", keys(900, 49), keys(900, 100), "durable keys"],
+  ["only keys that expire are gone", keys(100, 100), keys(900, 100), null],
+  ["the last rehearsal had an API server", keys(9, 9), [kind("secrets", 500)], null],
+  ["most objects are gone", [kind("secrets", 49)], [kind("secrets", 100)], "secrets"],
+  ["half of the objects are left", [kind("secrets", 50)], [kind("secrets", 100)], null],
+  ["the main kind is gone", [FEW], [FEW, kind("secrets", 100)], "secrets"],
+  ["another kind replaced it", [kind("configmaps", 100)], [kind("secrets", 100)], null],
+  ["Jobs were pruned", [FEW, kind("Job", 1)], [FEW, kind("Job", 900)], null],
+  ["reports were pruned", [FEW], [FEW, kind("policyreports.wgpolicyk8s.io", 900)], null],
+  ["the cluster has far more", [kind("secrets", 3, 100)], [], "secrets"],
+  [
+    "the cluster has a kind that it lacks",
+    [FEW, kind("deployments.apps", 0, 100)],
+    [],
+    "deployments.apps",
+  ],
+  [
+    "that kind has a long group",
+    [FEW, kind("ingresses.networking.k8s.io", 0, 100)],
+    [],
+    "ingresses.networking.k8s.io",
+  ],
+  ["that kind is an add-on's", [FEW, kind("packagemanifests.coreos.com", 0, 400)], [], null],
+  ["most namespaces are gone", [namespace("a")], ["b", "c", "a"].map(namespace), "Namespace b"],
+  [
+    "namespaces were replaced",
+    ["a", "d", "e"].map(namespace),
+    ["a", "b", "c"].map(namespace),
+    null,
+  ],
+])("a cluster's backup: %s", (_name, now, before, ignore) => {
+  const failures = (ignored: string[]) =>
+    judge(now, before, ignored).filter((line) => line.startsWith("enough no"));
+  expect(failures([])).toEqual(ignore === null ? [] : saying(`--ignore "${ignore}"`));
+  expect(failures([ignore ?? ""])).toEqual([]);
+});
+
 test("an empty or uncounted backup has that as its only finding", () => {
   expect(judge([rows(0)], [rows(500)])).toEqual(saying("enough no: no table has a row"));
   expect(judge(null)).toEqual(saying("enough unknown"));

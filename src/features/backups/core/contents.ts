@@ -5,6 +5,7 @@ import { joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { formatSize } from "../../../util/size.ts";
 import { type Amount, amountShape, type BackupFinding, finding } from "./inspection.ts";
+import { isVolatileKind } from "./volatile-kinds.ts";
 
 /** A row without a name is its part's total. `earlier` is the last rehearsal's count. */
 export const contentShape = amountShape.extend({ earlier: z.number().nullable() });
@@ -29,6 +30,8 @@ const MIN_COMPARED: Readonly<Record<Amount["unit"], number>> = {
 };
 /** Smaller tables that become empty are usually queues or locks. */
 const MIN_LOST_ROWS = 100;
+/** Such as "widgets.example.com", but not "deployments.apps" or "ingresses.networking.k8s.io". */
+const ADD_ON_KIND = /\..*\.[^.]+(?<!\.k8s\.io)$/;
 
 /** Categories are judged separately: a namespace's objects don't make up for its empty volumes. */
 const CATEGORIES: Readonly<Record<Amount["unit"], "tables" | "volumes" | "objects">> = {
@@ -80,7 +83,7 @@ export function judgeContents(
   const isExplained = empty.length > 0 || changes.some(({ answer }) => answer === "no");
   const problems = [
     ...empty,
-    ...(isExplained ? [] : findMostlyLost(judged)),
+    ...(isExplained ? [] : findMostlyLost(judged, listGoneKinds(rows, earlier).filter(isJudged))),
     ...changes.filter(({ answer }) => answer === "no"),
     ...changes.filter(({ answer }) => answer !== "no"),
   ];
@@ -147,26 +150,60 @@ function findEmptyCategories(
   );
 }
 
-/** Fails a database or a volume that has under half of the rows or files that it should have. */
-function findMostlyLost(judged: readonly Content[]): readonly BackupFinding[] {
-  const counts = judged.filter(({ unit }) => unit === "rows" || unit === "files");
-  return [...Map.groupBy(counts, (row) => rowKey({ ...row, name: "" })).values()].flatMap((own) => {
-    // A database's total also counts the tables that are ignored.
-    const rows = own.filter((row) => row.unit === "files" || !isTotal(row));
-    const [worst] = (["earlier", "live"] as const).flatMap((source) => {
-      const known = rows.filter(
-        // An empty table may be younger than the backup.
-        (row) => row[source] !== null && (source === "earlier" || row.count > 0),
-      );
-      const wanted = sum(known.map((row) => row[source] ?? 0));
-      const isLost = wanted >= MIN_LOST_ROWS && sum(known.map(({ count }) => count)) < wanted / 2;
-      const lost = (row: Content): number => (row[source] ?? 0) - row.count;
-      return isLost ? known.toSorted((a, b) => lost(b) - lost(a)).slice(0, 1) : [];
-    });
-    if (worst === undefined) return [];
-    const note = say`${worst.part} has lost most of its data`;
-    return [finding("enough", "no", note, ignoreAdvice(worst.name || worst.part))];
-  });
+/** The kinds of objects that the last rehearsal counted, and of which this backup has none. */
+function listGoneKinds(rows: readonly Content[], earlier: readonly Content[]): readonly Content[] {
+  // A rehearsal without an API server counts no objects.
+  if (!rows.some(({ unit }) => unit === "objects")) return [];
+  const held = new Set(rows.map(rowKey));
+  return earlier
+    .filter((row) => row.unit === "objects" && !held.has(rowKey(row)))
+    .map((row) => ({ ...row, count: 0, live: null, earlier: row.count }));
+}
+
+/**
+ * Fails a database, volume, namespace or etcd that has under half of what it should have, and a
+ * backup that has under half of the objects of all its namespaces.
+ */
+function findMostlyLost(
+  judged: readonly Content[],
+  gone: readonly Content[],
+): readonly BackupFinding[] {
+  // Only a volume has no named rows. Other totals include what is ignored or volatile.
+  const counts = [...judged, ...gone].filter((row) =>
+    isTotal(row) ? row.unit === "files" : row.unit !== "objects" || !isVolatileKind(row.name),
+  );
+  const parts = new Set(judged.map(({ part }) => part));
+  const held = counts.filter(({ part }) => parts.has(part));
+  const lost = [...Map.groupBy(held, (row) => rowKey({ ...row, name: "" })).values()].flatMap(
+    findLargestLoss,
+  );
+  if (lost.length > 0)
+    return lost.map(({ part, name }) =>
+      finding("enough", "no", say`${part} has lost most of its data`, ignoreAdvice(name || part)),
+    );
+  return findLargestLoss(counts.filter(({ unit }) => unit === "objects")).map(({ part }) =>
+    finding("enough", "no", say`the backup has lost most of its objects`, ignoreAdvice(part)),
+  );
+}
+
+/** The row that lost the most, if the rows together have lost over half. Otherwise empty. */
+function findLargestLoss(rows: readonly Content[]): readonly Content[] {
+  for (const source of ["earlier", "live"] as const) {
+    const known = rows.filter((row) => isComparable(row, source));
+    const wanted = sum(known.map((row) => row[source] ?? 0));
+    const lost = (row: Content): number => (row[source] ?? 0) - row.count;
+    if (wanted >= MIN_LOST_ROWS && sum(known.map(({ count }) => count)) < wanted / 2)
+      return known.toSorted((a, b) => lost(b) - lost(a)).slice(0, 1);
+  }
+  return [];
+}
+
+function isComparable(row: Content, source: "earlier" | "live"): boolean {
+  const isObjects = row.unit === "objects";
+  // New namespaces and kinds make up for those that they replace.
+  if (source === "earlier") return row.earlier !== null || isObjects;
+  // An empty table or an add-on may be younger than the backup, or the add-on has its own store.
+  return row.live !== null && (row.count > 0 || (isObjects && !ADD_ON_KIND.test(row.name)));
 }
 
 function compareParts(rows: readonly Content[]): readonly BackupFinding[] {

@@ -87,6 +87,8 @@ export const inspectionShape = z.object({
    * itself. Null if the rehearsal ended before counting.
    */
   amounts: z.array(amountShape).nullable(),
+  /** The kinds that `amounts` lacks because they could not be read. Absent if there are none. */
+  uncounted: z.array(z.string()).exactOptional(),
 });
 export type BackupInspection = z.output<typeof inspectionShape>;
 

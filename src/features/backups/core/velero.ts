@@ -25,6 +25,10 @@ export interface VeleroJob extends KubeObject {
   readonly spec?: {
     readonly storageLocation?: string;
     readonly includedNamespaces?: readonly string[];
+    readonly includedResources?: readonly string[];
+    readonly excludedResources?: readonly string[];
+    readonly includedNamespaceScopedResources?: readonly string[];
+    readonly excludedNamespaceScopedResources?: readonly string[];
     readonly labelSelector?: LabelSelector;
     readonly orLabelSelectors?: readonly LabelSelector[];
   };

@@ -197,6 +197,12 @@ test.each<[string, Amount[], Partial<BackupDemands>, string]>([
   expect(outcome({ amounts }, demands)).toBe(expected),
 );
 
+test("a kind that could not be read is not taken for lost", () => {
+  const earlier = after([objects, { ...objects, name: "secrets", count: 500 }]);
+  expect(outcome({ amounts: [objects] }, earlier)).toBe("enough no");
+  expect(outcome({ amounts: [objects], uncounted: ["secrets"] }, earlier)).toBe("flagged");
+});
+
 test("tables beyond the listed ones still count in the total", () => {
   const { contents } = judge({
     amounts: Array.from({ length: 5000 }, (_, index) => tableRows(`t${index}`, 1)),

@@ -59,7 +59,10 @@ export function judgeBackup(
 ): BackupVerdict {
   const { kind, source, dataAt, isolation } = inspection;
   const { ageMs, limitMs, findings: ofAge } = judgeAge(inspection, maxAgeMs);
-  const contents = judgeContents(inspection.amounts, earlier?.verdict.contents ?? [], ignore);
+  const contents = judgeContents(inspection.amounts, earlier?.verdict.contents ?? [], [
+    ...ignore,
+    ...(inspection.uncounted ?? []),
+  ]);
   const inspected = inspection.findings.map(
     (each): BackupFinding =>
       each.isReadOnly && ignore.includes("read-only") ? { ...each, answer: "warning" } : each,

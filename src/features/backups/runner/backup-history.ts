@@ -38,14 +38,18 @@ export async function backupHistory(
   evidence: readonly Json[],
   signal: AbortSignal,
 ): Promise<BackupHistory> {
-  const dataAtMs = Date.parse(
-    evidence.map(readInspection).find((each) => each !== null)?.dataAt ?? "",
-  );
+  const inspection = evidence.map(readInspection).find((each) => each !== null);
+  const dataAtMs = Date.parse(inspection?.dataAt ?? "");
+  // A snapshot's objects are counted with an API server, and its keys without one.
+  const units = new Set(inspection?.amounts?.map(({ unit }) => unit));
+  const isComparable = ({ contents }: BackupVerdict): boolean =>
+    units.size === 0 || contents.some(({ unit }) => units.has(unit));
   for (const records of [localRecords(context), context.offsite?.earlierRehearsals?.(signal) ?? []])
     for await (const text of records) {
       signal.throwIfAborted();
       const earlier = passedRehearsals(text, context).find(
-        ({ verdict }) => verdict.subject === subject && isBaseline(verdict, dataAtMs),
+        ({ verdict }) =>
+          verdict.subject === subject && isComparable(verdict) && isBaseline(verdict, dataAtMs),
       );
       if (earlier !== undefined) return { subject, earlier };
     }

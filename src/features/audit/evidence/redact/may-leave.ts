@@ -35,7 +35,7 @@ const OPERATIONS = { breaks: OPERATION, recovers: OPERATION, undo: OPERATION, cl
 const BACKUP: Fields = {
   kept: `kind picked dataAt datedBy startedAt schedule intervalMs paused seriesAt isolation by ageMs
     limitMs answers question answer isOptional findings isLate isReadOnly notChecked contents
-    amounts part name unit count live lost earlier rebuild version on levels level afterMs
+    amounts uncounted part name unit count live lost earlier rebuild version on levels level afterMs
     isCutShort workloads running total stopped differences tookMs overload load cores`,
   masked: "source subject comparedWith names note message cure cureMessage",
 };

@@ -30,7 +30,7 @@ export const verdictFields = {
     .optional()
     .meta({ examples: ["2d"] })
     .describe(
-      "Maximum age of the backup. For the latest backup of a series, the default is twice the scheduled or usual interval, or eight days if that is unknown. A backup that you name exactly has no default limit.",
+      "Maximum age of the backup. For the latest backup of a series, the default is twice the scheduled or usual interval, or eight days if that is unknown. For a backup that you name exactly, the default is eight days.",
     ),
   ignore: nameList.describe(
     'What may be missing or empty, as the report names it: "Secret shop/tls", "Volume shop/cache", "public.jobs". With "read-only", a copy that rejects writes is only a warning.',

@@ -311,11 +311,20 @@ describe("objects missing from a backup", () => {
       "v1/ServiceAccount": ["shop/default"],
       "v1/ConfigMap": ["shop/kube-root-ca.crt"],
     });
-    expect(countObjects("shop", automatic, [], original)[0]).toMatchObject({
+    expect(countObjects("shop", automatic, [], original, backup)[0]).toMatchObject({
       name: "",
       count: 0,
       live: 2,
     });
+    const listLiveKinds = (spec: NonNullable<VeleroJob["spec"]>): readonly string[] =>
+      countObjects("shop", [], [], original, { ...backup, spec }).flatMap(({ name }) => name || []);
+    expect(listLiveKinds({ includedResources: ["*"] })).toEqual([
+      "PersistentVolumeClaim",
+      "Service",
+    ]);
+    expect(listLiveKinds({ includedResources: ["svc"] })).toEqual(["Service"]);
+    expect(listLiveKinds({ excludedResources: ["services"] })).toEqual(["PersistentVolumeClaim"]);
+    expect(listLiveKinds({ labelSelector: { matchLabels: { app: "none" } } })).toEqual([]);
     expect(await read("of-another-cluster")).toBeNull();
   });
 });

@@ -21,6 +21,16 @@ const WORKLOADS = ["Deployment", "StatefulSet", "DaemonSet", "CronJob", "Replica
 /** Controllers derive these from other objects, and their number changes with each rollout. */
 const DERIVED =
   /^(ReplicaSet|ControllerRevision|PodMetrics|CiliumEndpoint) |^ServiceAccount .*\/default$/;
+const SHORT_NAMES: Readonly<Record<string, string>> = {
+  ConfigMap: "cm",
+  CronJob: "cj",
+  DaemonSet: "ds",
+  Deployment: "deploy",
+  PersistentVolumeClaim: "pvc",
+  Service: "svc",
+  ServiceAccount: "sa",
+  StatefulSet: "sts",
+};
 
 /** A claim is reported under its volume's name, so that one entry in `ignore` covers both. */
 function reportedName(kind: string, namespace: string, name: string): string {
@@ -122,10 +132,9 @@ function isUsersOwn(what: string): boolean {
 export function findMissingFromBackup(
   { namespace, objects }: Original,
   listed: readonly Listed[],
-  { spec }: VeleroJob,
+  job: VeleroJob,
 ): readonly Outcome[] {
   const held = new Set(listed.map(thingName));
-  const selectors = spec?.orLabelSelectors ?? [spec?.labelSelector ?? {}];
   return objects.flatMap(({ kind = "", metadata: { name, labels, ownerReferences = [] } }) => {
     const isClaim = kind === "PersistentVolumeClaim";
     if (
@@ -137,22 +146,48 @@ export function findMissingFromBackup(
       reportedName(kind, namespace, name),
       say`the object is not in the backup, although it existed when the backup was taken`,
     ];
-    const isMeant =
-      labels?.[EXCLUDED_LABEL] !== "true" &&
-      selectors.some((selector) => selectorMatches(selector, labels));
     const advice = say`include the object in the backup, or accept its absence with --ignore "${what}"`;
     return [
-      isClaim && isMeant ? missing("enough", what, note, advice) : flagged("enough", what, note),
+      isClaim && selectsLabels(job, labels)
+        ? missing("enough", what, note, advice)
+        : flagged("enough", what, note),
     ];
   });
 }
 
-/** Object counts by kind, plus a total that is present even for an empty namespace. */
+function selectsLabels({ spec }: VeleroJob, labels: KubeObject["metadata"]["labels"]): boolean {
+  const selectors = spec?.orLabelSelectors ?? [spec?.labelSelector ?? {}];
+  return (
+    labels?.[EXCLUDED_LABEL] !== "true" &&
+    selectors.some((selector) => selectorMatches(selector, labels))
+  );
+}
+
+/** `kind` is one of the compared ones, whose plurals all end in a plain "s". */
+function selectsKind({ spec = {} }: VeleroJob, kind: string): boolean {
+  const names = new Set(["*", kind.toLowerCase(), `${kind.toLowerCase()}s`, SHORT_NAMES[kind]]);
+  const isNamed = (resource: string): boolean => names.has(resource.toLowerCase().split(".")[0]);
+  const included = [
+    spec.includedResources ?? [],
+    spec.includedNamespaceScopedResources ?? [],
+  ].flat();
+  const excluded = [
+    spec.excludedResources ?? [],
+    spec.excludedNamespaceScopedResources ?? [],
+  ].flat();
+  return (included.length === 0 || included.some(isNamed)) && !excluded.some(isNamed);
+}
+
+/**
+ * Object counts by kind, plus a total that is present even for an empty namespace. A kind's live
+ * count has only what the backup was set to include.
+ */
 export function countObjects(
   namespace: string,
   listed: readonly Listed[],
   objects: readonly SavedObject[],
   original: Original | null,
+  job: VeleroJob,
 ): readonly Amount[] {
   const owned = new Set(
     objects
@@ -165,9 +200,12 @@ export function countObjects(
       isUsersOwn(thingName(one)) &&
       !(one.kind === "Pod" && owned.has(`${namespace}/${one.name}`)),
   );
+  const meant = (original?.objects ?? []).filter(
+    ({ kind = "", metadata }) => selectsKind(job, kind) && selectsLabels(job, metadata.labels),
+  );
   const [saved, live] = [
     Map.groupBy(own, ({ kind }) => kind),
-    Map.groupBy(original?.objects ?? [], ({ kind = "" }) => kind),
+    Map.groupBy(meant, ({ kind = "" }) => kind),
   ];
   const amount = (name: string, count: number, liveCount: number | null): Amount => ({
     part: `Namespace ${namespace}`,

@@ -140,7 +140,7 @@ async function rehearse(
     [...op.namespaces, ...(job.spec?.includedNamespaces ?? [])].includes(namespace);
   const counts = originals.flatMap((original, at) => {
     const namespace = namespaces[at] ?? "";
-    const amounts = countObjects(namespace, listed, objects, original);
+    const amounts = countObjects(namespace, listed, objects, original, job);
     // Most clusters have an unused namespace, which should not count against a cluster-wide backup.
     return amounts.length === 1 && !isNamed(namespace) ? [] : amounts;
   });

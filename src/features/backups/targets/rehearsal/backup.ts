@@ -213,10 +213,12 @@ async function restoreSnapshot(
   const kubernetes = inside?.contents?.kubernetes ?? null;
   const served = inside && {
     keys: report.keys ?? 0,
+    durableKeys: run.keys.durable,
     stored: inside.stored,
     kubernetes,
     survey: inside.contents?.survey ?? null,
   };
+  const uncounted = (kubernetes?.unreadable ?? []).map(({ what }) => what);
   const rehearsal: Rehearsal = {
     ...unread,
     sizeBytes: report.sizeBytes,
@@ -235,6 +237,7 @@ async function restoreSnapshot(
       isolation: weakestIsolation([unread.inspection.isolation, report.isolation]),
       ...joinNotChecked(inside, unread),
       amounts: served === undefined ? null : countAmounts(served, run.op),
+      ...(uncounted.length > 0 && { uncounted }),
     },
   };
   const verification = await judgeVerification(report, file, tools);

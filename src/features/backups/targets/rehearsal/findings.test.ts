@@ -30,6 +30,7 @@ const survey = {
 };
 const served: ServedSnapshot = {
   keys: 99,
+  durableKeys: 9,
   stored: { prefix: "/registry", uid: "a", bootstrapKeys: [] },
   kubernetes,
   survey,
@@ -120,4 +121,11 @@ test.each([
   ["1.9", ["whole yes"]],
 ])("findings for Kubernetes %s nodes read by API server 1.34", (release, expected) => {
   expect(answers({ ...served, survey: { ...survey, release } }, given)).toEqual(expected);
+});
+
+test("without an API server, the durable keys are counted beside the total", () => {
+  expect(countAmounts({ ...served, kubernetes: null, survey: null }, given)).toMatchObject([
+    { name: "", count: 99 },
+    { name: "durable keys", count: 9 },
+  ]);
 });

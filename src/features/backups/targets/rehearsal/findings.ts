@@ -10,6 +10,8 @@ import type { StoredCluster } from "./stored.ts";
 
 export interface ServedSnapshot {
   readonly keys: number;
+  /** See `KeySurvey`. */
+  readonly durableKeys: number | null;
   readonly stored: StoredCluster;
   /** Null if no API server was started. */
   readonly kubernetes: BackupContents | null;
@@ -29,10 +31,15 @@ const PART = "etcd";
  * have counted the objects but didn't.
  */
 export function countAmounts(
-  { keys, kubernetes, survey }: ServedSnapshot,
+  { keys, durableKeys, kubernetes, survey }: ServedSnapshot,
   { compareWith }: RehearsalInputs,
 ): Amount[] | null {
-  if (kubernetes === null) return [{ part: PART, name: "", unit: "keys", count: keys, live: null }];
+  if (kubernetes === null) {
+    const total = { part: PART, name: "", unit: "keys", count: keys, live: null } as const;
+    return durableKeys === null
+      ? [total]
+      : [total, { ...total, name: "durable keys", count: durableKeys }];
+  }
   if (survey === null) return null;
   // A comparison without counts only identifies the cluster.
   const hasCounts = compareWith?.mustMatch === true && Object.keys(compareWith.objects).length > 0;

@@ -45,3 +45,19 @@ test("Calico's datastore is another program's", () => {
   const keys = sortKeys(new Map([...HEALTHY, ["/calico/resources/v3/ippools/default", true]]));
   expect(keys).toMatchObject({ strays: [], others: ["/calico"] });
 });
+
+test.each([
+  ["/shop/orders/1", 1],
+  ["/jobs/1", 1],
+  ["/registry/secrets/shop/a", 1],
+  ["/locks/leased", 0],
+  ["/firedrill/run/1", 0],
+  ["/registry/events/shop/a", 0],
+  ["/registry/pods/shop/a", 0],
+  ["/registry/tekton.dev/taskruns/ci/a", 0],
+  ["/registry/clusterroles/system:node", 0],
+])("%s adds %i to the durable keys", (key, added) => {
+  const count = (more: [string, boolean][]): number =>
+    sortKeys(new Map([...HEALTHY, ...more]), new Set(["/locks/leased"])).durable ?? Number.NaN;
+  expect(count([[key, false]]) - count([])).toBe(added);
+});

@@ -4,7 +4,8 @@
 import { openDatabase, REVISION_BYTES } from "../../../../clients/etcd/database.ts";
 import { FiredrillError } from "../../../../core/errors.ts";
 import { KUBE_PREFIXES } from "../../../../operations/etcd/namespace-objects.ts";
-import { protobufBytes } from "../../../../operations/etcd/stored-object.ts";
+import { protobufBytes, protobufFields } from "../../../../operations/etcd/stored-object.ts";
+import { isVolatileKind } from "../../core/volatile-kinds.ts";
 
 export interface KeySurvey {
   /** The `--etcd-prefix` of each cluster, the usual ones first. "" is the root. */
@@ -15,10 +16,13 @@ export interface KeySurvey {
   readonly strays: readonly string[];
   /** Top folders with other programs' keys. */
   readonly others: readonly string[];
+  /** The number of keys that neither expire nor come and go by themselves. Null if unknown. */
+  readonly durable: number | null;
 }
 
 const KEY = 1;
 const VALUE = 5;
+const LEASE = 6;
 const HEAD_BYTES = 64;
 /** Protobuf, an encrypted value, JSON and CBOR. */
 const OBJECT = /^(?:k8s\0|k8s:enc:|\{"(?:apiVersion|kind)":|\xd9\xd9\xf7)/;
@@ -28,34 +32,48 @@ const LANDMARK = /^(.*)\/namespaces\/(?:kube-system|default)$/;
 const BOOKKEEPING = /^(?:compact_rev_key$|\/?(?:bootstrap|k3s|rke2|firedrill)\/)/;
 /** Calico's own datastore looks like Kubernetes' JSON, but no API server reads it. */
 const CALICO = "/calico/";
+/** Every API server creates these, so they would hide the loss of a small cluster's own objects. */
+const BUILT_IN =
+  /\/system:|\/(?:flowschemas|prioritylevelconfigurations|apiservices|ipaddresses)\//;
 const MAX_NAMES = 50;
 
-/** Sorts a snapshot file's live keys. A damaged file has none here; its verification says why. */
+/** Sorts a snapshot file's live keys. If the file can't be parsed, all of them count as unread. */
 export async function surveyKeys(file: string, signal: AbortSignal): Promise<KeySurvey> {
-  const keys = await readLiveKeys(file, signal).catch((error: unknown) => {
-    if (error instanceof FiredrillError || error instanceof RangeError) return new Map();
-    throw error;
-  });
-  return sortKeys(keys);
+  try {
+    const { keys, leased } = await readLiveKeys(file, signal);
+    return sortKeys(keys, leased);
+  } catch (error) {
+    if (!(error instanceof FiredrillError || error instanceof RangeError)) throw error;
+    return { ...sortKeys(new Map()), strays: ["/"], durable: null };
+  }
 }
 
 /** Maps each key that is not deleted to whether its value is a Kubernetes object. */
-async function readLiveKeys(file: string, signal: AbortSignal): Promise<Map<string, boolean>> {
-  const keys = new Map<string, boolean>();
+async function readLiveKeys(
+  file: string,
+  signal: AbortSignal,
+): Promise<{ readonly keys: Map<string, boolean>; readonly leased: Set<string> }> {
+  const [keys, leased] = [new Map<string, boolean>(), new Set<string>()];
   await using pages = await openDatabase(file);
   const bucket = await pages.bucket("key");
-  if (bucket === null) return keys;
+  if (bucket === null) return { keys, leased };
   for await (const { key: revision, value: record } of pages.records(bucket)) {
     signal.throwIfAborted();
     const key = protobufBytes(record, [KEY]).toString("utf8");
     const head = protobufBytes(record, [VALUE]).toString("latin1", 0, HEAD_BYTES);
     if (revision.length > REVISION_BYTES) keys.delete(key);
     else keys.set(key, OBJECT.test(head));
+    if ([...protobufFields(record)].some(({ number, value }) => number === LEASE && value !== 0))
+      leased.add(key);
+    else leased.delete(key);
   }
-  return keys;
+  return { keys, leased };
 }
 
-export function sortKeys(keys: ReadonlyMap<string, boolean>): KeySurvey {
+export function sortKeys(
+  keys: ReadonlyMap<string, boolean>,
+  leased: ReadonlySet<string> = new Set(),
+): KeySurvey {
   const all = [...keys];
   const prefixes = [
     ...new Set([
@@ -72,7 +90,14 @@ export function sortKeys(keys: ReadonlyMap<string, boolean>): KeySurvey {
     const group = isObject && !key.startsWith(CALICO) ? strays : others;
     if (group.size < MAX_NAMES) group.add(/^\/?[^/]*/.exec(key)?.[0].slice(0, 80) ?? "");
   }
-  return { prefixes, folders, strays: [...strays], others: [...others] };
+  const durable = all.filter(([key]) => !leased.has(key) && isDurable(key, folders)).length;
+  return { prefixes, folders, strays: [...strays], others: [...others], durable };
+}
+
+function isDurable(key: string, clusters: ReadonlyMap<string, unknown>): boolean {
+  const prefix = findPrefix(key, clusters);
+  if (prefix === undefined) return !BOOKKEEPING.test(key);
+  return !BUILT_IN.test(key) && !isVolatileKind(objectFolder(key, prefix).replace(/^.*\//, ""));
 }
 
 /** The longest, because one cluster's prefix may lie inside another's. */
