@@ -29,6 +29,8 @@ export const findingShape = z.object({
   isLate: z.literal(true).exactOptional(),
   /** The data is intact, but a restored copy would reject writes. */
   isReadOnly: z.literal(true).exactOptional(),
+  /** What could not be read, by the name with which `ignore` makes this a warning. */
+  part: z.string().exactOptional(),
 });
 export type BackupFinding = z.output<typeof findingShape>;
 
@@ -114,6 +116,17 @@ export function finding(
 
 export function readOnlyFinding(answer: "no" | "warning", note: Text, advice: Text): BackupFinding {
   return { ...finding("whole", answer, note, advice), isReadOnly: true };
+}
+
+/** A read that failed. The run can't pass unless `ignore` names `part`. */
+export function unreadFinding(
+  question: Question,
+  part: string,
+  note: Text,
+  fix: Text,
+): BackupFinding {
+  const advice = say`${fix}, or pass without that check with --ignore "${part}"`;
+  return { ...finding(question, "unknown", note, advice), part };
 }
 
 function toMessage(text: Text | null): Message | null {

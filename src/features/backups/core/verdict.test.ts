@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { goodInspection, hoursAgo, tableRows } from "../../../../test/support/inspections.ts";
 import { messageText } from "../../../text/say.ts";
 import { backupHeadline } from "./headline.ts";
-import { type Amount, type BackupInspection, finding } from "./inspection.ts";
+import { type Amount, type BackupInspection, finding, unreadFinding } from "./inspection.ts";
 import { type BackupDemands, blockingAnswers, judgeBackup, readVerdict } from "./verdict.ts";
 
 const HOUR_MS = 3_600_000;
@@ -201,6 +201,15 @@ test("a kind that could not be read is not taken for lost", () => {
   const earlier = after([objects, { ...objects, name: "secrets", count: 500 }]);
   expect(outcome({ amounts: [objects] }, earlier)).toBe("enough no");
   expect(outcome({ amounts: [objects], uncounted: ["secrets"] }, earlier)).toBe("flagged");
+});
+
+test("a read that failed passes only if it is ignored by name", () => {
+  const findings = [
+    ...goodInspection().findings,
+    unreadFinding("enough", "Database crm", "x", "y"),
+  ];
+  expect(outcome({ findings }, { ignore: ["Database shop"] })).toBe("enough unknown");
+  expect(outcome({ findings }, { ignore: ["Database crm"] })).toBe("flagged");
 });
 
 test("tables beyond the listed ones still count in the total", () => {

@@ -63,10 +63,10 @@ export function judgeBackup(
     ...ignore,
     ...(inspection.uncounted ?? []),
   ]);
-  const inspected = inspection.findings.map(
-    (each): BackupFinding =>
-      each.isReadOnly && ignore.includes("read-only") ? { ...each, answer: "warning" } : each,
-  );
+  const inspected = inspection.findings.map((each): BackupFinding => {
+    const name = each.isReadOnly ? "read-only" : each.part;
+    return name !== undefined && ignore.includes(name) ? { ...each, answer: "warning" } : each;
+  });
   const all = [...inspected, ...ofAge, ...contents.findings];
   const answers = QUESTIONS.map((question): BackupAnswer => {
     const own = all.filter((each) => each.question === question);

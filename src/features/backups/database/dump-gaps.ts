@@ -8,7 +8,7 @@ import { orUnknown } from "../../../util/attempt.ts";
 import { parseJson } from "../../../util/json.ts";
 import { type DatabaseFacts, databasePart, type Psql } from "../core/data/database-check.ts";
 import { IS_USER_TABLE } from "../core/data/database-tables.ts";
-import { type BackupFinding, finding } from "../core/inspection.ts";
+import { type BackupFinding, finding, unreadFinding } from "../core/inspection.ts";
 
 const READ_GAPS = `SET role = none; SET search_path = pg_catalog; SELECT json_build_object(
   'hasIndex', EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE ${IS_USER_TABLE} AND c.relhasindex),
@@ -35,7 +35,7 @@ export async function findDumpGaps(
     const gaps = gapsShape.safeParse(parseJson(answer ?? "")).data;
     if (gaps === undefined) {
       const note = say`could not check the sequences and indexes of database "${database}"`;
-      findings.push(finding("enough", "warning", note));
+      findings.push(unreadFinding("enough", databasePart(database), note, say`try again`));
       continue;
     }
     if (gaps.unset.length > 0)

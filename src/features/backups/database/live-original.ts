@@ -9,7 +9,7 @@ import { counted, say } from "../../../text/say.ts";
 import { parseJson } from "../../../util/json.ts";
 import { type DatabaseFacts, databasePart } from "../core/data/database-check.ts";
 import { IS_USER_TABLE, ROOT_NAME } from "../core/data/database-tables.ts";
-import { type Amount, type BackupFinding, finding } from "../core/inspection.ts";
+import { type Amount, type BackupFinding, finding, unreadFinding } from "../core/inspection.ts";
 import { postgresFolder } from "./scratch-postgres.ts";
 
 const STATEMENT_MS = 20_000;
@@ -17,6 +17,9 @@ const CONNECT_S = 10;
 const BEGIN = `BEGIN READ ONLY; SET LOCAL statement_timeout = ${STATEMENT_MS}; SET LOCAL lock_timeout = 2000; SET LOCAL search_path = pg_catalog`;
 /** pg_stat_file gives whole seconds. */
 const FILE_TIME_MS = 1000;
+/** Managed services keep these for themselves, and let no customer read them. */
+const PROVIDER_DATABASE =
+  /^(?:rdsadmin|cloudsqladmin|alloydbadmin|azure_(?:maintenance|sys)|_dodb|_aiven)$/;
 
 /**
  * A database's PG_VERSION is written once, when it is created. Managed services and ordinary users
@@ -177,7 +180,7 @@ export async function compareWithLive(
     amounts.some(({ part }) => part === databasePart(name)),
   );
   let compared = 0;
-  for (const database of holds === "databases" ? filled : facts.databases) {
+  for (const database of holds === "cluster" ? facts.databases : filled) {
     // A plain dump doesn't name its database.
     const isRenamed =
       holds === "databases" &&
@@ -186,7 +189,7 @@ export async function compareWithLive(
     const original = isRenamed ? live.current : database;
     if (!Object.hasOwn(live.databases, original)) continue;
     const part = databasePart(database);
-    const tables = await readLiveTables(live, original, findings);
+    const tables = await readLiveTables(live, original, part, findings);
     const matched = matchTables(amounts, part, tables, comparison);
     compared += matched.compared;
     if (matched.hasIndex) indexed.push(database);
@@ -267,8 +270,9 @@ async function findAbsentDatabases(
   const youngestHeld = Math.max(...held.map((name) => live.databases[name] ?? 0));
   for (const [name, oid] of Object.entries(live.databases)) {
     const createdAt = live.createdAt[name] ?? null;
-    if (held.includes(name) || isBefore(dataAt, createdAt, 0)) continue;
-    const estimates = await readLiveTables(live, name, findings);
+    if (held.includes(name) || PROVIDER_DATABASE.test(name) || isBefore(dataAt, createdAt, 0))
+      continue;
+    const estimates = await readLiveTables(live, name, databasePart(name), findings);
     const isOlder =
       isBefore(createdAt, dataAt, FILE_TIME_MS) ||
       oid < youngestHeld ||
@@ -288,15 +292,18 @@ function isBefore(one: string | null, other: string | null, marginMs: number): b
   return Date.parse(one ?? "") + marginMs < Date.parse(other ?? "");
 }
 
-/** Adds a warning to `findings` if the database can't be read. */
+/** Adds to `findings` if the database can't be read. `part` is its name for `ignore`. */
 function readLiveTables(
   live: LiveServer,
   database: string,
+  part: string,
   findings: BackupFinding[],
 ): Promise<Estimates> {
   return live.readEstimates(database).catch((error: unknown) => {
     const note = say`the live database "${database}" could not be read: ${errorSummary(error)}`;
-    findings.push(finding("enough", "warning", note));
+    findings.push(
+      unreadFinding("enough", part, note, say`let the user of --against connect to it`),
+    );
     return [];
   });
 }

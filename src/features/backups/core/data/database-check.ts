@@ -11,7 +11,7 @@ import {
   type SqlError,
   suggestLocalFix,
 } from "../../../databases/core/database-errors.ts";
-import { type Amount, type BackupFinding, finding } from "../inspection.ts";
+import { type Amount, type BackupFinding, finding, unreadFinding } from "../inspection.ts";
 import { type RestoredItem, restoredItem } from "../restored.ts";
 import { READ_TABLES, tablesShape } from "./database-tables.ts";
 import { judgeFailedWrite, judgeWrite, TRY_WRITE, writeShape } from "./database-writes.ts";
@@ -105,10 +105,11 @@ export async function inspectDatabases(psql: Psql, check: DatabaseCheck): Promis
   const closed = listed
     .filter(([, isOpen]) => !isOpen)
     .map(([name]) =>
-      finding(
+      unreadFinding(
         "whole",
-        "warning",
+        databasePart(name),
         say`database "${name}" was not read because it does not allow connections`,
+        say`allow connections to it`,
       ),
     );
   const problems = reads.flatMap((read) => read.problems);

@@ -3,7 +3,8 @@
 import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import type { CnpgBackup } from "../../core/data/cloudnative-pg.ts";
-import { type Amount, type BackupFinding, finding } from "../../core/inspection.ts";
+import { databasePart } from "../../core/data/database-check.ts";
+import { type Amount, type BackupFinding, finding, unreadFinding } from "../../core/inspection.ts";
 import type { Archiver, LiveTable, RecoveryEnd } from "./live.ts";
 
 const RUNNING_PHASES: ReadonlySet<string> = new Set([
@@ -198,5 +199,5 @@ function segmentNumber(name: string, size: bigint): bigint {
 
 export function notCompared(database: string): BackupFinding {
   const note = say`could not read the live database "${database}" to compare row counts`;
-  return finding("enough", "warning", note);
+  return unreadFinding("enough", databasePart(database), note, say`try again`);
 }

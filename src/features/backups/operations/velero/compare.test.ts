@@ -153,6 +153,15 @@ describe("a volume against its backup", () => {
       /^unknown /,
     ],
     [
+      "from a snapshot whose files could not be counted",
+      snapshot,
+      {
+        ...bound({ dataSource: { kind: "VolumeSnapshot" } }),
+        counts: new Map([["Volume shop/data", null]]),
+      },
+      /^unknown .*files were not read/,
+    ],
+    [
       "from a snapshot that Velero didn't use",
       snapshot,
       bound({}),

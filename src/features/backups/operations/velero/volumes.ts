@@ -45,7 +45,10 @@ const MAX_LINK_SHARE = 0.01;
 const MIN_LINK_BYTES = 64 * 1024;
 
 export interface Claim extends KubeObject {
-  readonly spec?: { readonly dataSource?: { readonly kind?: string } };
+  readonly spec?: {
+    readonly dataSource?: { readonly kind?: string };
+    readonly volumeMode?: string;
+  };
   readonly status?: { readonly phase?: string };
 }
 
@@ -197,14 +200,17 @@ function podShares(
     });
 }
 
-/** Counts only in idle pods, which have the tools and have not written to their volumes. */
+/**
+ * Counts only in idle pods, which have the tools and have not written to their volumes. Null for a
+ * volume whose count failed.
+ */
 export async function countFiles(
   volumes: readonly DataVolume[],
   idlePods: readonly Pod[],
   kube: KubeClient,
   signal: AbortSignal,
-): Promise<ReadonlyMap<string, FileCount>> {
-  const [counts, untilMs] = [new Map<string, FileCount>(), monoMs() + COUNT_MS];
+): Promise<VolumeFacts["counts"]> {
+  const [counts, untilMs] = [new Map<string, FileCount | null>(), monoMs() + COUNT_MS];
   for (const { what, namespace, saved, claim, share } of volumes) {
     const mount = idlePods
       .filter((pod) => pod.metadata.namespace === scratchNamespace(namespace) && isPodHealthy(pod))
@@ -214,8 +220,9 @@ export async function countFiles(
           ? persistentVolumeClaim?.claimName === claim
           : pod.metadata.name === share.pod && name === share.volume,
       );
-    const withinMs = untilMs - monoMs();
-    if (mount === undefined || saved === undefined || isUnsaved(saved) || withinMs <= 0) continue;
+    if (mount === undefined || saved === undefined || isUnsaved(saved)) continue;
+    counts.set(what, null);
+    if (monoMs() >= untilMs) continue;
     const argv = ["sh", "-c", COUNT, "sh", `/restores/${mount.name}`];
     const output = await orUnknown(
       retryRead(
@@ -239,7 +246,7 @@ export async function countFiles(
 export interface VolumeFacts {
   readonly transfers: readonly Transfer[];
   readonly claims: readonly Claim[];
-  readonly counts: ReadonlyMap<string, FileCount>;
+  readonly counts: ReadonlyMap<string, FileCount | null>;
 }
 
 export function compareVolume(
@@ -248,7 +255,7 @@ export function compareVolume(
 ): { readonly outcome: Outcome; readonly amounts: readonly Amount[] } {
   const { what, saved, share } = volume;
   if (saved === undefined || isUnsaved(saved)) return { outcome: notSaved(volume), amounts: [] };
-  const count = facts.counts.get(what);
+  const count = facts.counts.get(what) ?? undefined;
   const files = saved.pvbInfo ?? saved.snapshotDataMovementInfo;
   const transfer = facts.transfers.find(({ spec }) => spec?.snapshotID === files?.snapshotHandle);
   const outcome = files?.snapshotHandle
@@ -305,7 +312,7 @@ function notRestored(what: string, transfer: Transfer | undefined): Outcome {
 /** A volume created from a snapshot, or one so empty that Velero stored nothing. */
 function uncopiedVolume(
   { what, namespace, saved, claim }: DataVolume,
-  { claims }: VolumeFacts,
+  { claims, counts }: VolumeFacts,
   count: FileCount | undefined,
 ): Outcome {
   const copy = claims.find((one) => objectName(one) === `${scratchNamespace(namespace)}/${claim}`);
@@ -324,14 +331,14 @@ function uncopiedVolume(
   if (count !== undefined) return restoredItem(what, "back", describeCount(count));
   if ((saved?.pvbInfo ?? saved?.snapshotDataMovementInfo) !== undefined)
     return restoredItem(what, "back", say`empty, as in the backup`);
-  return copy?.status?.phase === "Bound"
-    ? flagged(
-        "enough",
-        what,
-        say`the volume was restored from a snapshot, but its files were not read`,
-        "back",
-      )
-    : unchecked(what, say`the restored claim was not bound to a volume`, clusterAdvice());
+  if (copy?.status?.phase !== "Bound")
+    return unchecked(what, say`the restored claim was not bound to a volume`, clusterAdvice());
+  const note = say`the volume was restored from a snapshot, but its files were not read`;
+  const advice = say`use an --image with BusyBox, or pass without that check with --ignore "${what}"`;
+  // Nothing else shows that a snapshot holds data. A block device has no files to count.
+  return counts.has(what) && copy.spec?.volumeMode !== "Block"
+    ? unchecked(what, note, advice)
+    : flagged("enough", what, note, "back");
 }
 
 function clusterAdvice(): Text {

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { BackupContents } from "../../core/evidence.ts";
 import {
   countAmounts,
+  judgeOlderServer,
   judgeServed,
   type RehearsalInputs,
   type ServedSnapshot,
@@ -116,11 +117,13 @@ test("amounts exclude Kubernetes' built-in objects from both backup and live cou
 });
 
 test.each([
-  ["1.35", ["whole yes", "whole warning"]],
-  ["1.34", ["whole yes"]],
-  ["1.9", ["whole yes"]],
-])("findings for Kubernetes %s nodes read by API server 1.34", (release, expected) => {
-  expect(answers({ ...served, survey: { ...survey, release } }, given)).toEqual(expected);
+  ["1.35", [], ["warning"]],
+  ["1.35", ["/registry/newkinds"], ["warning", "unknown"]],
+  ["1.34", ["/registry/oldkinds"], []],
+  ["1.9", [], []],
+])("Kubernetes %s, read by API server 1.34 without %j", (release, skipped, expected) => {
+  const findings = judgeOlderServer(kubernetes, release, skipped);
+  expect(findings.map(({ answer }) => answer)).toEqual(expected);
 });
 
 test("without an API server, the durable keys are counted beside the total", () => {

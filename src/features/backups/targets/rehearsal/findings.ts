@@ -4,7 +4,7 @@ import type { Comparison } from "../../../../core/backup/restore-options.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import type { BackupContents } from "../../core/evidence.ts";
-import { type Amount, type BackupFinding, finding } from "../../core/inspection.ts";
+import { type Amount, type BackupFinding, finding, unreadFinding } from "../../core/inspection.ts";
 import { compareReleases, DERIVED, minorRelease, type ObjectSurvey } from "./objects.ts";
 import type { StoredCluster } from "./stored.ts";
 
@@ -77,15 +77,30 @@ export function judgeServed(
     ...compareCluster(served, given),
     ...(kubernetes === null ? [] : judgeReading(kubernetes, given)),
     ...(survey === null ? [] : judgeSurvey(survey)),
-    ...warnOfOlderServer(served),
   ];
 }
 
-function warnOfOlderServer({ kubernetes, survey }: ServedSnapshot): readonly BackupFinding[] {
-  const [own, theirs] = [minorRelease(kubernetes?.apiServer ?? ""), survey?.release];
-  if (own === undefined || theirs === undefined || compareReleases(own, theirs) >= 0) return [];
-  const note = say`the backup is from Kubernetes ${theirs}, but was read by API server ${own}, which skips any kinds and fields that it doesn't know`;
-  return [finding("whole", "warning", note, say`put kube-apiserver ${theirs} on PATH`)];
+/** `skipped` are the folders of Kubernetes' own kinds that the API server did not serve. */
+export function judgeOlderServer(
+  { apiServer }: BackupContents,
+  release: string | undefined,
+  skipped: readonly string[],
+): readonly BackupFinding[] {
+  const own = minorRelease(apiServer);
+  if (own === undefined || release === undefined || compareReleases(own, release) >= 0) return [];
+  const note = say`the backup is from Kubernetes ${release}, but was read by API server ${own}, which skips any kinds and fields that it doesn't know`;
+  const advice = say`put kube-apiserver ${release} on PATH`;
+  return [
+    finding("whole", "warning", note, advice),
+    ...skipped.map((folder) =>
+      unreadFinding(
+        "whole",
+        folder,
+        say`no API server read the Kubernetes objects under ${folder}`,
+        advice,
+      ),
+    ),
+  ];
 }
 
 const CHECK_JOB = say`check which cluster the backup job is backing up`;

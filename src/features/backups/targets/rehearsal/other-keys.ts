@@ -7,8 +7,8 @@ import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import type { BackupContents } from "../../core/evidence.ts";
 import { type BackupFinding, type BackupInspection, finding } from "../../core/inspection.ts";
-import { type ContentsOptions, readContents } from "./contents.ts";
-import { judgeReading } from "./findings.ts";
+import { type ContentsOptions, type ReadContents, readContents } from "./contents.ts";
+import { judgeOlderServer, judgeReading } from "./findings.ts";
 import { type KeySurvey, listUnreadFolders } from "./key-survey.ts";
 
 /** Each further cluster needs an API server of its own, which takes several seconds. */
@@ -19,9 +19,8 @@ export interface OtherKeys {
   readonly notChecked: NonNullable<BackupInspection["notChecked"]>;
 }
 
-interface ReadCluster {
+interface ReadCluster extends ReadContents {
   readonly options: ContentsOptions;
-  readonly kubernetes: BackupContents;
 }
 
 /**
@@ -41,11 +40,19 @@ export function nameUnreadKeys(keys: KeySurvey, isAsked: boolean): OtherKeys {
 export async function readOtherKeys(
   member: ScratchMember,
   keys: KeySurvey,
-  { options, kubernetes }: ReadCluster,
+  { options, kubernetes, survey }: ReadCluster,
   signal: AbortSignal,
 ): Promise<OtherKeys> {
   const others = keys.prefixes.filter((prefix) => prefix !== options.etcdPrefix);
-  const findings: BackupFinding[] = [];
+  const served = [
+    ...Object.keys(kubernetes.objects),
+    ...kubernetes.unreadable.map(({ what }) => what),
+  ];
+  // A custom kind's folder begins with its group, which has a dot.
+  const skipped = listUnreadFolders(keys, options.etcdPrefix, served).filter(
+    (folder) => !folder.slice(options.etcdPrefix.length).includes("."),
+  );
+  const findings = [...judgeOlderServer(kubernetes, survey?.release, skipped)];
   const unserved = [...listUnserved(keys, options.etcdPrefix, kubernetes)];
   for (const [index, etcdPrefix] of others.slice(0, MAX_OTHER_CLUSTERS).entries()) {
     const folder = join(options.folder, `cluster-${index}`);

@@ -14,6 +14,8 @@ import { backupEvidence } from "../../core/evidence.ts";
 import { readInspection } from "../../core/inspection.ts";
 import { requireWholeFile } from "../../extract.ts";
 import type { RehearseOp } from "./backup.ts";
+import { surveyKeys } from "./key-survey.ts";
+import { nameUnreadKeys } from "./other-keys.ts";
 import { backupEntry } from "./rehearse.ts";
 
 const never = new AbortController().signal;
@@ -176,3 +178,9 @@ function databaseOfPages(declared: number): Buffer {
   bytes.writeBigUInt64LE(BigInt(declared), 56);
   return bytes;
 }
+
+test("a snapshot whose keys can't be sorted is not taken for one without Kubernetes", async () => {
+  writeFileSync(join(dir, "odd.db"), good);
+  const keys = await surveyKeys(join(dir, "odd.db"), never);
+  expect(nameUnreadKeys(keys, false).findings).toMatchObject([{ answer: "unknown" }]);
+});
