@@ -1,6 +1,13 @@
 // The files at a backup location, each with its content type and best known time.
 import { posix } from "node:path";
-import { asDirectory, type Content, detectContent, type Peek } from "./content.ts";
+import {
+  asDirectory,
+  BACKUP_NAME,
+  CONTROL_FILE,
+  type Content,
+  detectContent,
+  type Peek,
+} from "./content.ts";
 import type { BackupInspection } from "./core/inspection.ts";
 import { DUMP_PART } from "./dump-header.ts";
 import type { FoundBackup } from "./found.ts";
@@ -28,11 +35,14 @@ export interface Candidate<B extends FoundBackup = FoundBackup> extends Dating {
   readonly series: string;
 }
 
-/** The files below `from`, with those of a directory dump joined into one backup. */
+/**
+ * The files below `from`, with those of a directory dump joined into one backup. A PostgreSQL data
+ * folder is represented by its control file.
+ */
 export function listBackups<B extends FoundBackup>(all: readonly B[], from: string): readonly B[] {
   const backups: B[] = [];
   const directories = new Map<string, [B, ...B[]]>();
-  for (const one of all) {
+  for (const one of dropDataFiles(all)) {
     const below = one.file.slice(from.length);
     if (below.split("/").slice(0, -1).some(isIgnoredFolder) || EVENTS.test(below)) continue;
     const folder = one.file.slice(0, one.file.lastIndexOf("/"));
@@ -50,6 +60,20 @@ export function listBackups<B extends FoundBackup>(all: readonly B[], from: stri
     ),
   }));
   return [...backups, ...joined];
+}
+
+/** Keeps the dumps that a job wrote into a data folder, but not PostgreSQL's own ".backup" files. */
+function dropDataFiles<B extends FoundBackup>(all: readonly B[]): readonly B[] {
+  const folders = all
+    .filter(({ file }) => CONTROL_FILE.test(file))
+    .map(({ file }) => file.replace(CONTROL_FILE, "/"));
+  return all.filter(
+    ({ file }) =>
+      !folders.some((folder) => file.startsWith(folder)) ||
+      CONTROL_FILE.test(file) ||
+      DUMP_PART.test(file) ||
+      (BACKUP_NAME.dump.test(file) && !file.includes("/pg_wal/")),
+  );
 }
 
 export function tableOfContents({ parts }: FoundBackup): FoundBackup | undefined {

@@ -47,6 +47,9 @@ export const BACKUP_NAME: Readonly<Record<BackupKind, RegExp>> = {
 /** Raw ciphertext has no signature, so only the name shows it. */
 const ENCRYPTED_NAME = /\.(enc|encrypted|aes|kms|crypt|gpg|pgp)$/i;
 
+/** Every copy of PostgreSQL's data folder has this file, which backup programs may compress. */
+export const CONTROL_FILE: RegExp = /\/global\/pg_control(?:\.\w+)?$/;
+
 export function backupKind({ kind }: Content): BackupKind | null {
   if (kind === "snapshot") return "etcd";
   return kind === "dump" ? "dump" : null;
@@ -59,6 +62,12 @@ export async function detectContent(
 ): Promise<Content> {
   const { file, sizeBytes } = found;
   if (sizeBytes === 0) return { kind: "other" };
+  if (CONTROL_FILE.test(file))
+    return {
+      kind: "opaque",
+      why: say`"${file.replace(CONTROL_FILE, "")}" is a PostgreSQL base backup or data folder`,
+      advice: say`rehearse it with command://PROGRAM, where your program copies it into the folder PGDATA`,
+    };
   try {
     const first = await peek(PLAIN_BYTES);
     const packing = detectPacking(first);

@@ -334,3 +334,34 @@ test.each([
     expect((await obtain()).name).toBe(name);
   },
 );
+
+function putDataFolder(folder: string, day: number): void {
+  put(`${folder}PG_VERSION`, day, "15\n");
+  put(`${folder}pg_wal/000000010000000000000002.00000028.backup`, day, "START WAL LOCATION");
+  for (const name of ["global/pg_control", "global/pg_filenode.map", "base/1/1259"])
+    put(`${folder}${name}`, day, Buffer.alloc(64));
+}
+
+test.each(["", "2024-03-20/data/"])("a base backup in %j is named as that", async (folder) => {
+  putDataFolder(folder, 20);
+  for (const kind of ["dump", "etcd"] as const)
+    expect((await obtain({ kind })).notes).toEqual([
+      expect.stringMatching(/^whole unknown: .* is a PostgreSQL base backup/),
+    ]);
+});
+
+test("a dump is rehearsed beside an older base backup", async () => {
+  putDataFolder("base/", 11);
+  put("shop.sql", 20, PLAIN);
+  expect(await obtain()).toMatchObject({ name: "shop.sql", notes: [] });
+});
+
+test("a folder of unknown layout could not be checked, but one with only a log has no backup", async () => {
+  put("job.log", 20, "failed");
+  expect((await obtain()).notes).toEqual([expect.stringMatching(/^right no: there is no dump/)]);
+  put("shop/orders.bson", 20, Buffer.alloc(64));
+  await expect(obtain()).rejects.toMatchObject({
+    code: "BACKUP_UNREACHABLE",
+    message: expect.stringContaining("layout of its files: orders.bson") as string,
+  });
+});

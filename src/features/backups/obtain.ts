@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
 import type { Isolation } from "../../core/backup/isolation.ts";
 import { volumePlace } from "../../core/backup/volume-access.ts";
-import { createError, errorSummary, FiredrillError } from "../../core/errors.ts";
+import { errorSummary, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { wallNow } from "../../util/clock.ts";
@@ -30,7 +30,7 @@ import { fetchBackup, type Listing, listPlace } from "./find.ts";
 import type { BackupKind, FoundBackup } from "./found.ts";
 import { parseNameTime } from "./names.ts";
 import { type Choice, chooseBackup } from "./newest.ts";
-import { wrongKindError } from "./other-kinds.ts";
+import { unrecognizedPlaceError, wrongKindError } from "./other-kinds.ts";
 import { fetchFromVolume, type VolumeOptions } from "./volume.ts";
 
 export interface BackupRequest {
@@ -178,17 +178,7 @@ async function locate(request: BackupRequest, signal: AbortSignal): Promise<Loca
     { from, kind, database, opensAnything, peek, readTime: copies.readTime },
     signal,
   );
-  if (choice === undefined) {
-    const what =
-      kind === "etcd"
-        ? say`there is no snapshot in "${request.from}"`
-        : say`there is no dump in "${request.from}"`;
-    throw createError(
-      "SNAPSHOT_INVALID",
-      what,
-      say`check the path, and whether the backup job ran`,
-    );
-  }
+  if (choice === undefined) throw unrecognizedPlaceError(request.from, files, kind);
   const { backup } = choice.chosen;
   return {
     from,

@@ -1,7 +1,11 @@
-// Refuses a file that may be a sound backup, but not of the kind that this rehearsal restores.
+// Refuses a file or folder that may be a sound backup, but not of the kind that this rehearsal restores.
+import { posix } from "node:path";
 import { createError, type FiredrillError } from "../../core/errors.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { Content } from "./content.ts";
+import type { BackupKind, FoundBackup } from "./found.ts";
+import { NOTE_NAME, UNFINISHED_NAME } from "./newest.ts";
 
 export const OTHER_KINDS: Message = say`name an etcd snapshot or a PostgreSQL dump; for another kind of PostgreSQL backup, restore it with a program of your own: command://PROGRAM`;
 
@@ -25,4 +29,34 @@ export function wrongKindError({ kind }: Content, name: string, address = name):
       say`run: firedrill rehearse-backup ${`dump://${address}`}`,
     );
   return refuse(say`Firedrill does not know the format of "${name}"`);
+}
+
+/**
+ * The error for a location in which no backup was recognized. One with nothing but notes and
+ * unfinished files has no backup. Any other may hold a sound one that another program wrote.
+ */
+export function unrecognizedPlaceError(
+  from: string,
+  files: readonly FoundBackup[],
+  kind: BackupKind,
+): FiredrillError {
+  const none =
+    kind === "etcd" ? say`there is no snapshot in "${from}"` : say`there is no dump in "${from}"`;
+  const names = files
+    .filter(
+      ({ file, sizeBytes }) =>
+        sizeBytes > 0 && !NOTE_NAME.test(file) && !UNFINISHED_NAME.test(file),
+    )
+    .map(({ file }) => posix.basename(file));
+  if (names.length === 0)
+    return createError(
+      "SNAPSHOT_INVALID",
+      none,
+      say`check the path, and whether the backup job ran`,
+    );
+  return createError(
+    "BACKUP_UNREACHABLE",
+    say`${none}, and Firedrill does not know the layout of its files: ${abbreviateList(names)}`,
+    OTHER_KINDS,
+  );
 }

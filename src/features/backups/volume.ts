@@ -24,6 +24,7 @@ import { keepOneCopy } from "./copies.ts";
 import { download } from "./download.ts";
 import type { FoundBackup } from "./found.ts";
 import { type Choice, chooseBackup, type Search } from "./newest.ts";
+import { unrecognizedPlaceError } from "./other-kinds.ts";
 import { inspectClaim, sourceCluster } from "./volume-claim.ts";
 import { MOUNT, NOBODY, openReader } from "./volume-pod.ts";
 
@@ -147,6 +148,7 @@ async function findNewest(
   const path = posix.join("/", place.path).replace(/\/$/, "");
   const listed = await runScript(reader, LIST, [`${MOUNT}${path}`, `${MAX_DEPTH + 1}`], signal);
   const entries = listed.split("\n").flatMap((line) => parseEntry(line, place, path));
+  const files = entries.filter(({ isFolder }) => !isFolder);
   const closed = entries.find(({ isFolder, isReadable }) => isFolder && !isReadable);
   const peek =
     (entry: FoundBackup): Peek =>
@@ -155,16 +157,12 @@ async function findNewest(
   const newest =
     closed ??
     (await chooseBackup(
-      entries.filter(({ isFolder }) => !isFolder),
+      files,
       { ...search, from: volumeAddress(place, path), kind: "etcd", peek },
       signal,
     ));
   if (newest !== undefined) return newest;
-  throw createError(
-    "SNAPSHOT_INVALID",
-    say`there is no snapshot in "${from}"`,
-    say`check the path, and whether the backup job ran`,
-  );
+  throw unrecognizedPlaceError(from, files, "etcd");
 }
 
 function parseEntry(line: string, place: VolumePlace, below: string): readonly Entry[] {
