@@ -6,6 +6,7 @@ import { sha256 } from "../util/digest.ts";
 import { isObject, ownField } from "../util/json.ts";
 import { formatSize } from "../util/size.ts";
 import { checkReferences } from "./check-references.ts";
+import { checkRehearsals } from "./check-rehearsals.ts";
 import { checkSites } from "./check-sites.ts";
 import { fillDefaults } from "./defaults/fill.ts";
 import { offerDefaults } from "./defaults/offer.ts";
@@ -270,8 +271,10 @@ function readDocument(
     method: dropUndefined(method),
     ...measured,
   };
-  if (!method.includes(undefined))
+  if (!method.includes(undefined)) {
     checkRunbookSteps(resolved.method, shape.spec.guards.maxDuration, report);
+    checkRehearsals({ ...resolved, expect: dropUndefined(expect) }, registry, report);
+  }
   const sites = Object.entries(shape.spec.sites ?? {}).map(([name, { addresses }]) => ({
     name,
     addresses,

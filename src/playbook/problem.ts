@@ -35,6 +35,8 @@ export const PROBLEM_CODES = {
   "unknown-probe": "The playbook refers to a probe that it does not define.",
   "nothing-measures":
     "Nothing in the playbook can measure an objective, or the playbook only waits.",
+  "reads-live-system":
+    "A check follows a backup's rehearsal, but would read the live system instead of the copy.",
   "deadline-too-short": "A step's deadline is shorter than its hold.",
   "bad-expression": "An expression is not of the form ${{ parameters.name }}.",
   "unknown-parameter": "An expression or --set names a parameter the playbook does not declare.",
