@@ -35,6 +35,8 @@ export const PROBLEM_CODES = {
   "unknown-probe": "The playbook refers to a probe that it does not define.",
   "nothing-measures":
     "Nothing in the playbook can measure an objective, or the playbook only waits.",
+  "idle-check":
+    "A check can't fail, or a part of its command never runs. Only `validate` reports this.",
   "reads-live-system":
     "A check follows a backup's rehearsal, but would read the live system instead of the copy.",
   "deadline-too-short": "A step's deadline is shorter than its hold.",

@@ -7,6 +7,7 @@ import { displayName, storedKey } from "../../core/playbook-names.ts";
 import type { NeededSuite } from "../../core/records/invocation.ts";
 import type { Target } from "../../core/target/target.ts";
 import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.ts";
+import type { Finding } from "../../playbook/problem.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
 import type { Suite } from "../../playbook/suite.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -61,7 +62,7 @@ export interface LoadedPlaybook extends Playbook {
 
 type Values = Readonly<Record<string, string>>;
 type Checked = { readonly file: string } & (
-  | { readonly playbook: LoadedPlaybook }
+  | { readonly playbook: LoadedPlaybook; readonly place: (finding: Finding) => Problem }
   | { readonly problems: readonly Problem[] }
 );
 
@@ -134,6 +135,7 @@ export async function parseAll(
         ? { file, ...parsed }
         : {
             file,
+            place: parsed.place,
             playbook: {
               ...fromSuites.withWorkloads(parsed.playbook, settings),
               ...added,

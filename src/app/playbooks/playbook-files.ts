@@ -26,7 +26,10 @@ export async function withFiles(
   parsed: Parsed,
   cwd: string,
   signal: AbortSignal,
-): Promise<{ readonly playbook: Playbook } | { readonly problems: readonly Problem[] }> {
+): Promise<
+  | { readonly playbook: Playbook; readonly place: (finding: Finding) => Problem }
+  | { readonly problems: readonly Problem[] }
+> {
   if ("problems" in parsed) return parsed;
   const { playbook, files } = parsed;
   const problems: Problem[] = [];
@@ -57,7 +60,9 @@ export async function withFiles(
       method[named.step] = { ...step, with: { ...step.with, [named.parameter]: path } };
   }
   const target = withDeployPaths(playbook, cwd, (finding) => problems.push(parsed.place(finding)));
-  return problems.length > 0 ? { problems } : { playbook: { ...playbook, method, target } };
+  return problems.length > 0
+    ? { problems }
+    : { playbook: { ...playbook, method, target }, place: parsed.place };
 }
 
 /** Makes the paths in the target of a playbook or a suite absolute, and reports missing files. */

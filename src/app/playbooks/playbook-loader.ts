@@ -50,7 +50,7 @@ export interface ValidatedFile {
   readonly file: string;
   readonly ok: boolean;
   readonly hints?: readonly string[];
-  /** Checks that can't fail, and steps that can't pass. */
+  /** Steps that can't pass. */
   readonly warnings?: readonly string[];
   /** The outline of a file that is not a playbook. */
   readonly steps?: readonly OutlineStep[];

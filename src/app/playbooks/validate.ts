@@ -6,7 +6,7 @@ import { featurePlaybookLoaders } from "../../features/joined/playbook-loaders.t
 import type { PlaybookTexts } from "../../playbook/read.ts";
 import type { Io } from "../io.ts";
 import { loadRegistry } from "../registry.ts";
-import { listIdleWarnings } from "./idle-checks.ts";
+import { findIdleChecks, listIdleWarnings } from "./idle-checks.ts";
 import { type LoadedPlaybook, parseAll, readNamedPlaybooks } from "./load-playbooks.ts";
 import { hasRunbook } from "./people.ts";
 import type { ValidatedFile, ValidatedFiles } from "./playbook-loader.ts";
@@ -14,7 +14,10 @@ import type { ValidatedFile, ValidatedFiles } from "./playbook-loader.ts";
 export interface Validated {
   readonly files: readonly ValidatedFile[];
   readonly playbooks: readonly LoadedPlaybook[];
+  /** These keep a playbook from running. */
   readonly problems: readonly Problem[];
+  /** Only `validate` objects to these. */
+  readonly idleChecks: readonly Problem[];
 }
 
 export async function validatePlaybooks(
@@ -23,7 +26,10 @@ export async function validatePlaybooks(
   set: Readonly<Record<string, string>>,
 ): Promise<Validated> {
   const checked = await parseAll(io, read, await loadRegistry(), set);
-  const files = checked.map(({ file, ...parsed }) => {
+  const idleChecks = checked.map((each) =>
+    "playbook" in each ? findIdleChecks(each.playbook).map(each.place) : [],
+  );
+  const files = checked.map(({ file, ...parsed }, index) => {
     const examples =
       "playbook" in parsed
         ? parsed.playbook.objectives.filter(({ source }) => isExampleSource(source))
@@ -35,7 +41,7 @@ export async function validatePlaybooks(
     const warnings = "playbook" in parsed ? listIdleWarnings(parsed.playbook) : [];
     return {
       file,
-      ok: "playbook" in parsed,
+      ok: "playbook" in parsed && idleChecks[index]?.length === 0,
       ...(hints.length > 0 && { hints }),
       ...(warnings.length > 0 && { warnings }),
     };
@@ -47,6 +53,7 @@ export async function validatePlaybooks(
       ...read.problems,
       ...checked.flatMap((each) => ("problems" in each ? each.problems : [])),
     ],
+    idleChecks: idleChecks.flat(),
   };
 }
 
@@ -66,8 +73,8 @@ export async function validateFiles(
     names.filter((name) => !isRunbookName(name)),
     set,
   );
-  const { playbooks, ...checked } = await validatePlaybooks(io, read, set);
-  const validated = { ...checked, sources: read.sources };
+  const { playbooks, files, problems, idleChecks } = await validatePlaybooks(io, read, set);
+  const validated = { files, problems: [...problems, ...idleChecks], sources: read.sources };
   const named = [...new Set(names.filter(isRunbookName))];
   if (named.length === 0 && !playbooks.some(hasRunbook)) return validated;
   const validate = requireBuiltIn(
