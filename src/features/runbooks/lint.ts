@@ -8,11 +8,12 @@ import {
 } from "../../core/runbook/document.ts";
 import { type Call, findCalls } from "./calls.ts";
 import { checkCall, chooseRelease, type Mistake, type Versions } from "./check-call.ts";
+import { hasLikelyCommand } from "./command-lines.ts";
 import { findDoubtfulStrikes } from "./content/struck.ts";
 import { findPlaceholders } from "./placeholders.ts";
 import { findSyntaxError, locate, parseShell } from "./shell.ts";
 import { minorOf } from "./tool-table.ts";
-import type { Typed } from "./typed.ts";
+import { findUnmarked, type Typed } from "./typed.ts";
 
 interface LintOptions {
   /** Names of the placeholders that have a value. */
@@ -64,14 +65,20 @@ export function reviewRunbook(
   );
   // A sentence may name a command to warn of it, and output may quote one.
   const mentions = new Set(others.filter(({ form }) => form !== "block").map(({ line }) => line));
+  const unmarked = findUnmarked(runbook, typed).filter(
+    ({ line }) => !leftOut.some(({ block }) => block.line === line),
+  );
   const blocks = [
     ...steps.flatMap(commandBlocks),
     ...known.filter(({ reason }) => reason !== "excluded").map(({ block }) => block),
-    ...others.map(({ line, code }): Block => ({ kind: "block", line, code, runs: false })),
+    ...[...others, ...unmarked].map(
+      ({ line, code }): Block => ({ kind: "block", line, code, runs: false }),
+    ),
   ].filter(({ interpreter }) => interpreter === undefined);
   const problems = findMissingValues(runbook, values);
   const notes = [
     ...describeLeftOut(runbook),
+    ...describeUnmarked(unmarked),
     ...findDoubtfulStrikes(runbook).map(
       (line) =>
         `line ${line} runs, though text above it is struck out; to leave it out, put <del> around the block`,
@@ -83,7 +90,7 @@ export function reviewRunbook(
     const calls = expandShortcuts(block, shortcuts);
     for (const { program } of calls) tools.add(program);
     const mistakes = [
-      ...(block.runs ? checkSyntax(block.code) : []),
+      ...(block.runs || !mentions.has(block.line) ? checkSyntax(block) : []),
       ...calls.flatMap((call) => [...checkCall(call, versions), ...findSecondManifest(call)]),
     ];
     for (const { offset, length, isDoubtful, ...mistake } of mistakes) {
@@ -98,6 +105,15 @@ export function reviewRunbook(
     problems: problems.toSorted((a, b) => a.line - b.line),
     notes: [...notes, ...describeVersions([...tools], versions)],
   };
+}
+
+function describeUnmarked(blocks: readonly Typed[]): readonly string[] {
+  const lines = blocks.map(({ line }) => line);
+  return lines.length === 0
+    ? []
+    : [
+        `not checked in full, and not run (${lines.length === 1 ? "line" : "lines"} ${lines.join(", ")}): no language and no known command; if it is shell, begin it with \`\`\`sh`,
+      ];
 }
 
 export function describeLeftOut({ leftOut = [] }: Runbook): readonly string[] {
@@ -180,9 +196,20 @@ function expandShortcuts({ code }: Block, shortcuts: Map<string, Call>): readonl
   });
 }
 
-function checkSyntax(code: string): readonly Mistake[] {
-  const at = (offset: number, message: string, hint: string): Mistake[] => [
-    { code: "shell-syntax", offset, length: 1, message, hint },
+/**
+ * A block that doesn't run may mix commands with output or a file's text, so a mistake there is
+ * certain only in a command.
+ */
+function checkSyntax({ code, runs }: Block): readonly Mistake[] {
+  const at = (offset: number, message: string, hint: string, source = ""): Mistake[] => [
+    {
+      code: "shell-syntax",
+      offset,
+      length: 1,
+      message,
+      hint,
+      ...(!runs && !isSurelyCommand(source) && { isDoubtful: true }),
+    },
   ];
   const error = findSyntaxError(code);
   if (error !== undefined)
@@ -192,8 +219,8 @@ function checkSyntax(code: string): readonly Mistake[] {
       "fix the command, or move sample output into a ```text block",
     );
   // These parse, but never mean what their author meant.
-  return parseShell(code).flatMap((node) => {
-    if (node.type !== "Command") return [];
+  const commands = parseShell(code).filter((node) => node.type === "Command");
+  return commands.flatMap((node) => {
     const name = node.name?.text ?? "";
     if (name === "$")
       return at(
@@ -201,11 +228,12 @@ function checkSyntax(code: string): readonly Mistake[] {
         "only some commands in this block have a prompt",
         'remove the "$", or put one before every command',
       );
-    if (/^--\w/.test(name))
+    if (/^--\w|^-[a-zA-Z]$/.test(name))
       return at(
         node.pos,
         "this line starts with a flag instead of a command",
         'end the line above with "\\", and nothing after it',
+        readCommandAbove(code, node.pos),
       );
     const curly = /^(?:echo|printf)$/.test(name)
       ? undefined
@@ -215,9 +243,25 @@ function checkSyntax(code: string): readonly Mistake[] {
           curly.pos,
           "the shell doesn't understand typographic dashes and quotes",
           "retype them as plain ASCII characters",
+          code.slice(node.pos, node.end),
         )
       : [];
   });
+}
+
+/** The line above `offset`, with the lines that it continues. */
+function readCommandAbove(code: string, offset: number): string {
+  return (
+    code
+      .slice(0, offset)
+      .split(/(?<!\\)\n/)
+      .at(-2) ?? ""
+  );
+}
+
+/** PowerShell and cmd continue a line with another sign, and a program's help lists its flags. */
+function isSurelyCommand(text: string): boolean {
+  return (hasLikelyCommand(text) || /\\\s/.test(text)) && !/(?:[`^]|--help| -h)\s*$/.test(text);
 }
 
 /**

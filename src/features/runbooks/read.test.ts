@@ -120,6 +120,7 @@ test.each([
   ["ls\necho 'a", "3 shell-syntax"],
   ["ls \\ \n --all", "3 shell-syntax"],
   ["ls –all", "2 shell-syntax"],
+  ["kubectl get pods\n  -n shop", "3 shell-syntax"],
 ])("reports %j", (code, expected) => {
   expect(lint(code).join()).toContain(expected);
 });

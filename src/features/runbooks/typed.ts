@@ -13,7 +13,7 @@ import {
 import { commandBlocks, type Runbook } from "../../core/runbook/document.ts";
 import { hasLikelyCommand } from "./command-lines.ts";
 import { readFence } from "./fence.ts";
-import { announcesOutput, blankTables, isOutputLabel } from "./output.ts";
+import { announcesOutput, blankTables, isOutputLabel, looksLikeOutput } from "./output.ts";
 
 export interface Typed {
   /** A "listing" has no known command. "unprompted" stands among a transcript's output. */
@@ -51,6 +51,18 @@ export function findTyped({ steps, content = [], asides = [] }: Runbook): readon
     const own = isAside ? undefined : steps.find(({ line, endLine }) => isWithin(line, endLine));
     return found.map((each) => ({ ...each, step: own?.number ?? null, heading, isAside }));
   });
+}
+
+/** The blocks that may be shell, although no language and no known command says so. */
+export function findUnmarked({ content = [] }: Runbook, typed: readonly Typed[]): readonly Typed[] {
+  const lines = new Set(
+    flattenPieces(content).flatMap((piece) =>
+      piece.kind === "listing" && MAY_BE_SHELL.test(piece.language) ? piece.line : [],
+    ),
+  );
+  return typed.filter(
+    ({ form, line, code }) => form === "listing" && lines.has(line) && !looksLikeOutput(code),
+  );
 }
 
 function findInListing(listing: Listing, runs: boolean, before: string): readonly Found[] {
