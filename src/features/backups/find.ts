@@ -7,7 +7,7 @@ import { createError, errorText, FiredrillError } from "../../core/errors.ts";
 import { readSnapshotTime } from "../../operations/etcd/snapshot/time.ts";
 import { requireSpace } from "../../system/free-space.ts";
 import { say } from "../../text/say.ts";
-import { onCode } from "../../util/attempt.ts";
+import { onCode, orUnknown } from "../../util/attempt.ts";
 import { bucketPlace } from "../../util/files/bucket-address.ts";
 import type { Env } from "../../util/files/user-folders.ts";
 import { fetchObject, listBackupObjects, peekObject } from "./bucket.ts";
@@ -106,6 +106,8 @@ async function listEntry(
   deeper: number,
 ): Promise<readonly FoundBackup[]> {
   const file = join(folder, entry.name);
+  // A copy of etcd's data folder is never rehearsed, but shows that the location isn't empty.
+  if (entry.name === "member") return (await orUnknown(listFiles(join(file, "snap", "db")))) ?? [];
   if (entry.isDirectory())
     return deeper > 0 && !isIgnoredFolder(entry.name) ? listFolder(file, deeper - 1) : [];
   // A link to the newest backup is common, and may dangle after rotation.

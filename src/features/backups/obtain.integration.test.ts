@@ -359,9 +359,10 @@ test("a dump is rehearsed beside an older base backup", async () => {
 test("a folder of unknown layout could not be checked, but one with only a log has no backup", async () => {
   put("job.log", 20, "failed");
   expect((await obtain()).notes).toEqual([expect.stringMatching(/^right no: there is no dump/)]);
+  put("member/snap/db", 20, Buffer.alloc(64));
   put("shop/orders.bson", 20, Buffer.alloc(64));
   await expect(obtain()).rejects.toMatchObject({
     code: "BACKUP_UNREACHABLE",
-    message: expect.stringContaining("layout of its files: orders.bson") as string,
+    message: expect.stringContaining("layout of its files: member/snap/db") as string,
   });
 });

@@ -178,7 +178,7 @@ async function locate(request: BackupRequest, signal: AbortSignal): Promise<Loca
     { from, kind, database, opensAnything, peek, readTime: copies.readTime },
     signal,
   );
-  if (choice === undefined) throw unrecognizedPlaceError(request.from, files, kind);
+  if (choice === undefined) throw unrecognizedPlaceError(from, files, kind);
   const { backup } = choice.chosen;
   return {
     from,

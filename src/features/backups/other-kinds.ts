@@ -1,5 +1,4 @@
 // Refuses a file or folder that may be a sound backup, but not of the kind that this rehearsal restores.
-import { posix } from "node:path";
 import { createError, type FiredrillError } from "../../core/errors.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -47,7 +46,7 @@ export function unrecognizedPlaceError(
       ({ file, sizeBytes }) =>
         sizeBytes > 0 && !NOTE_NAME.test(file) && !UNFINISHED_NAME.test(file),
     )
-    .map(({ file }) => posix.basename(file));
+    .map(({ file }) => file.slice(from.length).replace(/^\//, "") || file);
   if (names.length === 0)
     return createError(
       "SNAPSHOT_INVALID",
