@@ -144,7 +144,7 @@ export function errorsPage(): string {
     "Every expected failure has one of these codes, a message, and a hint at what to do next.",
     ["| code | means |", "|---|---|", ...codeRows(ERROR_CODES)].join("\n"),
     "## Problems of a playbook",
-    "`firedrill validate` reports every problem in one pass, each with file, line, column and one of these codes. It also warns, without failing, of a check that always succeeds and of a `command` step without a usable `effect`.",
+    "`firedrill validate` reports every problem in one pass, each with file, line, column and one of these codes. It also warns, without failing, of a `command` or `node-command` step without a usable `effect`.",
     ["| code | means |", "|---|---|", ...codeRows(PROBLEM_CODES)].join("\n"),
   ]);
 }
