@@ -218,7 +218,6 @@ async function restoreSnapshot(
     kubernetes,
     survey: inside.contents?.survey ?? null,
   };
-  const uncounted = (kubernetes?.unreadable ?? []).map(({ what }) => what);
   const rehearsal: Rehearsal = {
     ...unread,
     sizeBytes: report.sizeBytes,
@@ -237,7 +236,7 @@ async function restoreSnapshot(
       isolation: weakestIsolation([unread.inspection.isolation, report.isolation]),
       ...joinNotChecked(inside, unread),
       amounts: served === undefined ? null : countAmounts(served, run.op),
-      ...(uncounted.length > 0 && { uncounted }),
+      ...listUncounted(kubernetes),
     },
   };
   const verification = await judgeVerification(report, file, tools);
@@ -248,6 +247,11 @@ async function restoreSnapshot(
     ...ofWrites,
     ...(inside?.ofKit ?? []),
   ]);
+}
+
+function listUncounted(kubernetes: Rehearsal["kubernetes"]): Pick<BackupInspection, "uncounted"> {
+  const uncounted = (kubernetes?.unreadable ?? []).map(({ what }) => what);
+  return uncounted.length > 0 ? { uncounted } : {};
 }
 
 function joinNotChecked(
