@@ -347,7 +347,7 @@ export function readOnlyKube(cluster: ReadyCluster): KubeClient {
       asked.push(path);
       const url = new URL(path, "https://api");
       const status = refused[url.pathname];
-      if (url.pathname.endsWith("/proxy/metrics"))
+      if (status === undefined && url.pathname.endsWith("/proxy/metrics"))
         return {
           status: 200,
           body: scrapeMetrics(cluster, "kubelet", url.pathname)[0]?.text ?? "",

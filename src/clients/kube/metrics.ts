@@ -11,6 +11,9 @@ export const METRICS_MS = 15_000;
 const CONCURRENCY = 10;
 const MAX_KUBELETS = 100;
 
+/** Thrown for a process that has no metrics within reach, as opposed to a read that failed. */
+export class NoMetricsError extends Error {}
+
 /** Fetches a page, or returns the reason it failed. */
 export async function fetchMetricsPage(
   process: string,
@@ -21,7 +24,13 @@ export async function fetchMetricsPage(
     return { process, text: await unlessAborted(read(), signal), why: null };
   } catch (error) {
     signal.throwIfAborted();
-    return { process, text: null, why: errorLine(error) };
+    const why = errorLine(error);
+    return {
+      process,
+      text: null,
+      why,
+      ...(error instanceof NoMetricsError && { isUnsupported: true }),
+    };
   }
 }
 

@@ -37,7 +37,13 @@ export const METRIC_PERMISSIONS: Readonly<Record<MetricComponent, readonly Permi
 /** One process's metrics in the Prometheus text format, or the reason that they can't be read. */
 export type MetricsPage =
   | { readonly process: string; readonly text: string; readonly why: null }
-  | { readonly process: string; readonly text: null; readonly why: string };
+  | {
+      readonly process: string;
+      readonly text: null;
+      readonly why: string;
+      /** Nothing failed: this process has no metrics that Firedrill could reach from here. */
+      readonly isUnsupported?: true;
+    };
 
 /**
  * Reads the metrics of all processes of a component, or of a named one. A process being down never

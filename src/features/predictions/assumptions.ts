@@ -79,11 +79,7 @@ export function listGaps({
     ...lacksOwners.map(
       (resource) => say`${say`the file has pods of ${resource}, but none of those`}, so ${PINNED}`,
     ),
-    ...unread.map((resource) => {
-      const what = say`could not list ${resource} ("firedrill rbac --predict" prints the role)`;
-      const effect = BLIND_TO[resource];
-      return effect === undefined ? what : say`${what}, so ${effect}`;
-    }),
+    ...unread.map(describeUnread),
     skipped.length > 0 &&
       say`left out ${counted(skipped.length, "file")} that could not be read: ${abbreviateList(skipped)}`,
     pending.length > 0 &&
@@ -92,4 +88,11 @@ export function listGaps({
       say`left out ${counted(adrift.length, "pod")} on nodes that were gone when the nodes were read: ${owners(adrift)}`,
   ];
   return lines.filter((line) => line !== false);
+}
+
+/** Says what a prediction misses without a kind that it could not list. */
+export function describeUnread(resource: Snapshot["unread"][number]): Text {
+  const what = say`could not list ${resource} ("firedrill rbac --predict" prints the role)`;
+  const effect = BLIND_TO[resource];
+  return effect === undefined ? what : say`${what}, so ${effect}`;
 }

@@ -14,7 +14,7 @@ const text = (description: string): z.ZodString =>
 
 const acceptance = z.strictObject({
   finding: text(
-    "Id of the finding, as check prints it. A trailing * is a wildcard: single-replica/legacy/*.",
+    "Id of the finding, as check prints it. A trailing * is a wildcard: single-replica/legacy/*. not-checked/RULE accepts that a rule cannot be read.",
   ),
   until: z.iso
     .date({ error: 'expected a date such as "2026-12-31"' })

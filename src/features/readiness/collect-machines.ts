@@ -4,6 +4,7 @@
 import { type Links, surveyLinks } from "../../core/etcd/links.ts";
 import { getPath } from "../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
+import { isNodeReady, isSimulated } from "../../core/kube/node-status.ts";
 import type { Node } from "../../core/kube/objects.ts";
 import type { KubeletServer } from "../../core/target/kubelet-server.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -11,7 +12,7 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { monoMs } from "../../util/clock.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
-import type { Read } from "../predictions/read/missing.ts";
+import { isFailure, type Read } from "../predictions/read/missing.ts";
 import { attempt, missing, readOne } from "../predictions/read/read-list.ts";
 import type { CertificateOnNode, Etcd, KubeletSettings, Planes, PodSummary } from "./seen.ts";
 
@@ -162,9 +163,10 @@ export async function collectCertificates(
   }, signal);
 }
 
-/** The nodes whose kubelets are queried, control plane first. */
+/** The nodes whose kubelets are queried, control plane first. The rule `nodes` reports unready ones. */
 export function sampleNodes(nodes: readonly Node[]): readonly Node[] {
   return nodes
+    .filter((node) => isNodeReady(node) && !isSimulated(node))
     .toSorted((a, b) => Number(isControlPlane(b)) - Number(isControlPlane(a)))
     .slice(0, MAX_KUBELETS);
 }
@@ -176,24 +178,25 @@ export async function collectKubelets(
   signal: AbortSignal,
 ): Promise<Read<readonly KubeletSettings[]>> {
   const read = await Promise.all(
-    asked.map(async ({ metadata: { name } }) => {
+    asked.map(async ({ metadata: { name } }): Promise<Read<readonly KubeletSettings[]>> => {
       const answer = await readOne(
         kube,
         `/api/v1/nodes/${encodeURIComponent(name)}/proxy/configz`,
         signal,
       );
-      return { name, answer };
+      if ("missing" in answer) return answer;
+      const found = getPath(answer.value, "kubeletconfig");
+      const rotatesCertificates = getPath(found, "rotateCertificates") === true;
+      return { value: found === undefined ? [] : [{ node: name, rotatesCertificates }] };
     }),
   );
-  const settings = read.flatMap(({ name, answer }) => {
-    const found = "value" in answer ? getPath(answer.value, "kubeletconfig") : undefined;
-    return found === undefined
-      ? []
-      : [{ node: name, rotatesCertificates: getPath(found, "rotateCertificates") === true }];
-  });
-  if (settings.length > 0) return { value: settings };
-  const refused = read.find(({ answer }) => "missing" in answer)?.answer;
-  return refused !== undefined && "missing" in refused
-    ? refused
-    : missing("notServed", "nodes/proxy");
+  return joinKubeletReads(read);
+}
+
+/** Joins the kubelets' answers. One that failed leaves a gap, and hides none of the others. */
+export function joinKubeletReads<T>(reads: readonly Read<readonly T[]>[]): Read<readonly T[]> {
+  const value = reads.flatMap((each) => ("value" in each ? each.value : []));
+  const gap = reads.flatMap((each) => ("missing" in each ? [each.missing] : [])).find(isFailure);
+  if (value.length > 0) return { value, ...(gap && { gap }) };
+  return gap === undefined ? missing("notServed", "nodes/proxy") : { missing: gap };
 }

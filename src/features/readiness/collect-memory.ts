@@ -7,6 +7,7 @@ import { metricValue, parseMetrics } from "../../util/metrics/text.ts";
 import { parseQuantity } from "../../util/parse-quantity.ts";
 import type { Read } from "../predictions/read/missing.ts";
 import { attempt, missing, readList } from "../predictions/read/read-list.ts";
+import { joinKubeletReads } from "./collect-machines.ts";
 import type { NodeMemory } from "./seen.ts";
 
 const WORKING_SET = "node_memory_working_set_bytes";
@@ -53,14 +54,12 @@ export async function collectMemory(
           signal,
         );
         if (status === 401 || status === 403) return missing("forbidden", "nodes/proxy");
+        if (status === 404) return { value: [] };
         return status === 200
           ? { value: use(name, metricValue(parseMetrics(body), WORKING_SET) ?? null) }
-          : missing("notServed", "nodes/proxy");
+          : missing("failed", `${name}: HTTP ${status}`);
       }, signal),
     ),
   );
-  const used = read.flatMap((each) => ("value" in each ? each.value : []));
-  return used.length > 0
-    ? { value: used }
-    : (read.find((each) => "missing" in each) ?? missing("notServed", "nodes/proxy"));
+  return joinKubeletReads(read);
 }

@@ -39,7 +39,8 @@ const WANTED: ReadonlySet<string> = new Set(
   ].flatMap((name) => otherNames(name).flatMap((each) => [each, `${each}_bucket`])),
 );
 
-type Pages = ReadonlyMap<string, Scrape | string>;
+type NoPage = Extract<MetricsPage, { text: null }>;
+type Pages = ReadonlyMap<string, Scrape | NoPage>;
 
 /** A sample in progress, holding its first scrape. */
 export interface Sampling {
@@ -115,12 +116,11 @@ async function pairApiServerScrapes(
   signal: AbortSignal,
 ): Promise<Read<Component>> {
   const first = before.get(BALANCED_SERVER);
-  if (typeof first !== "object" || typeof after.get(BALANCED_SERVER) !== "object")
-    return pairScrapes(before, after);
+  if (!isScrape(first) || !isScrape(after.get(BALANCED_SERVER))) return pairScrapes(before, after);
   const isSameServer = (pages: Pages): boolean => {
     const page = pages.get(BALANCED_SERVER);
     return (
-      typeof page === "object" &&
+      isScrape(page) &&
       isComparable(
         { startedAt: metricValue(first, PROCESS_START), readAt },
         metricValue(page, PROCESS_START),
@@ -139,12 +139,13 @@ const skipped = missing("notSampled");
 
 function parsePages(pages: readonly MetricsPage[]): Pages {
   return new Map(
-    pages.map((page): readonly [string, Scrape | string] => {
-      if (page.text === null) return [page.process, page.why];
+    pages.map((page): readonly [string, Scrape | NoPage] => {
+      if (page.text === null) return [page.process, page];
       try {
         return [page.process, parseMetrics(page.text, (name) => WANTED.has(name))];
       } catch (error) {
-        if (error instanceof MetricsTextError) return [page.process, error.message];
+        if (error instanceof MetricsTextError)
+          return [page.process, { ...page, text: null, why: error.message }];
         throw error;
       }
     }),
@@ -170,7 +171,12 @@ async function kubeletPages(
       );
       return status === 200
         ? { process: name, text: body, why: null }
-        : { process: name, text: null, why: `HTTP ${status}` };
+        : {
+            process: name,
+            text: null,
+            why: `HTTP ${status}`,
+            ...(status === 404 && { isUnsupported: true }),
+          };
     } catch (error) {
       signal.throwIfAborted();
       return { process: name, text: null, why: errorLine(error) };
@@ -179,16 +185,24 @@ async function kubeletPages(
   return parsePages(await Promise.all(pages));
 }
 
+function isScrape(page: Scrape | NoPage | undefined): page is Scrape {
+  return page !== undefined && !("why" in page);
+}
+
 function pairScrapes(before: Pages, after: Pages): Read<Component> {
   const processes = [...after].flatMap(([process, now]) => {
     const was = before.get(process);
-    return typeof now === "string" || was === undefined || typeof was === "string"
-      ? []
-      : [{ process, before: was, after: now }];
+    return isScrape(was) && isScrape(now) ? [{ process, before: was, after: now }] : [];
   });
-  const unread = [...after].flatMap(([process, now]) =>
-    typeof now === "string" ? [`${process}: ${now}`] : [],
+  const failed = [...before.values(), ...after.values()].filter((page) => "why" in page);
+  const unread = [...new Map(failed.map((page) => [page.process, page])).values()].map(
+    ({ process, why, isUnsupported }) => ({
+      unchecked: `${process}: ${why}`,
+      isUnread: isUnsupported !== true,
+    }),
   );
   if (processes.length > 0) return { value: { processes, unread } };
-  return unread[0] === undefined ? missing("notServed", "metrics") : missing("failed", unread[0]);
+  const first = unread.find(({ isUnread }) => isUnread) ?? unread[0];
+  if (first === undefined) return missing("notServed", "metrics");
+  return missing(first.isUnread ? "failed" : "unsupported", first.unchecked);
 }

@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
-import { checkReady, pod, readyCluster } from "../../../test/support/ready-cluster.ts";
+import {
+  checkReady,
+  pod,
+  type ReadyCluster,
+  readyCluster,
+} from "../../../test/support/ready-cluster.ts";
 import { subjectGroup, subjectResource } from "../../core/kube/permission.ts";
 import { CHECK_PERMISSIONS } from "./permissions.ts";
 
@@ -18,6 +23,7 @@ test("with only a kubeconfig, API-based rules run and the rest are listed with a
     "single-server",
     "clocks",
   ]);
+  expect(notChecked.filter(({ unread }) => unread)).toEqual([]);
   expect(notChecked[5]?.why).toContain("add SSH");
   // Members are counted by their pods.
   expect(passed).toContain("etcd-members");
@@ -32,8 +38,8 @@ test("a forbidden resource skips only the rules that need it", async () => {
   expect(findings).toEqual([]);
   const why = "not allowed to read services: grant access with a ClusterRole";
   expect(notChecked).toEqual([
-    { rule: "single-replica", why },
-    { rule: "webhooks", why },
+    { rule: "single-replica", why, unread: true },
+    { rule: "webhooks", why, unread: true },
   ]);
 });
 
@@ -53,7 +59,11 @@ test("an API error marks the affected rules as not checked instead of aborting",
   const cluster = readyCluster();
   cluster.refused["/apis/policy/v1/poddisruptionbudgets"] = 500;
   expect((await checkReady(cluster)).notChecked).toEqual([
-    { rule: "disruption-budgets", why: "/apis/policy/v1/poddisruptionbudgets: HTTP 500" },
+    {
+      rule: "disruption-budgets",
+      why: "/apis/policy/v1/poddisruptionbudgets: HTTP 500",
+      unread: true,
+    },
   ]);
 });
 
@@ -71,4 +81,37 @@ test("the check role grants exactly the lists that are read", async () => {
     ({ on }) => `${subjectResource(on)}.${subjectGroup(on)}`,
   );
   expect(new Set(listed)).toEqual(new Set(read));
+});
+
+async function listUnread(cluster: ReadyCluster): Promise<readonly string[]> {
+  return (await checkReady(cluster)).notChecked.flatMap(({ rule, unread }) => (unread ? rule : []));
+}
+
+test.each([
+  ["/api/v1/nodes/w-1/proxy/configz", 503, "kubelet-rotation"],
+  ["/api/v1/nodes/w-1/proxy/metrics", 403, "container-relist"],
+  ["/api/v1/namespaces/kube-system/configmaps/kube-proxy", 403, "single-server"],
+])("a rule that could read only a part is unread: %s", async (path, status, rule) => {
+  const cluster = readyCluster();
+  cluster.refused[path] = status;
+  expect(await listUnread(cluster)).toEqual([rule]);
+});
+
+test("the kubelet of an unready or simulated node is no promise", async () => {
+  const cluster = readyCluster();
+  const [down, simulated] = cluster.api["/api/v1/nodes"].slice(3);
+  down.status.conditions = [{ type: "Ready", status: "Unknown" }];
+  simulated.metadata.annotations = { "kwok.x-k8s.io/node": "fake" };
+  for (const node of ["w-1", "w-2"]) cluster.refused[`/api/v1/nodes/${node}/proxy/configz`] = 503;
+  expect(await listUnread(cluster)).toEqual([]);
+});
+
+test("a denied API is a promise only if it is installed", async () => {
+  const cluster = readyCluster();
+  cluster.outside = { ...cluster.outside, backups: [] };
+  cluster.refused["/apis/velero.io/v1/backups"] = 403;
+  cluster.api["/apis"] = { groups: [{ name: "apps" }] };
+  expect(await listUnread(cluster)).toEqual([]);
+  cluster.api["/apis"].groups.push({ name: "velero.io" });
+  expect(await listUnread(cluster)).toEqual(["backup-age"]);
 });

@@ -6,7 +6,7 @@ import type { Lease } from "../../core/kube/objects.ts";
 import type { Circumstances } from "../../core/target/precautions.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { messageText } from "../../text/say.ts";
+import { messageText, type Text } from "../../text/say.ts";
 import type { Read } from "../predictions/read/missing.ts";
 import { attempt, missing, readList, readOne } from "../predictions/read/read-list.ts";
 import { backupsInCluster } from "./collect-backups.ts";
@@ -108,15 +108,13 @@ export async function collect(
     kubelets,
     kubeletServers,
     memory,
-    clocks: await mapRead(circumstances, ({ clocks }) =>
-      clocks.length === 0
+    clocks: await mapRead(circumstances, ({ clocks, notAsked }) =>
+      clocks.length + notAsked.length === 0
         ? missing(target.precautions === undefined ? "oneMachine" : "noNodes")
-        : { value: clocks },
+        : withGap(clocks, notAsked[0]),
     ),
     healers: await mapRead(circumstances, ({ healers, unread }) =>
-      healers.length === 0 && unread?.healers !== undefined
-        ? missing("failed", messageText(unread.healers.why))
-        : { value: healers },
+      withGap(healers, unread?.healers?.why),
     ),
     backups: orDisposable(
       target,
@@ -128,7 +126,7 @@ export async function collect(
     apiCounts: counts.apiserver,
     managerCounts: counts["controller-manager"],
     schedulerCounts: counts.scheduler,
-    kubeletCounts: counts.kubelet,
+    kubeletCounts: await mapRead(nodes, () => counts.kubelet),
   };
 }
 
@@ -207,6 +205,12 @@ async function collectCircumstances(
   if (precautions === undefined)
     return { value: { clocks: [], underWay: [], healers: [], notAsked: [] } };
   return attempt(async () => ({ value: await precautions.findings(signal) }), signal);
+}
+
+function withGap<T>(value: T, why: Text | undefined): Read<T> {
+  return why === undefined
+    ? { value }
+    : { value, gap: missing("failed", messageText(why)).missing };
 }
 
 function itemsOrEmpty<T>(read: Read<readonly T[]>): readonly T[] {

@@ -13,12 +13,12 @@ export function eachProcess(
   judge: (counted: ScrapePair) => RuleFinding | Unchecked | null | readonly RuleFinding[],
 ): readonly (RuleFinding | Unchecked)[] {
   const judged = processes.flatMap((counted) => judge(counted) ?? []);
-  const reasons = distinctTexts([
-    ...unread,
-    ...judged.flatMap((each) => ("unchecked" in each ? [each.unchecked] : [])),
-  ]);
+  const reasons = distinctTexts(
+    judged.flatMap((each) => ("unchecked" in each ? [each.unchecked] : [])),
+  );
   return [
     ...judged.filter((each) => "what" in each),
+    ...unread,
     ...reasons.map((unchecked) => ({ unchecked })),
   ];
 }

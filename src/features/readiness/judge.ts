@@ -3,9 +3,11 @@
 import { OTHER_SERVER } from "../../core/kube/control-plane/balanced-metrics.ts";
 import { distinctTexts } from "../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
-import type { Read } from "../predictions/read/missing.ts";
+import { isFailure, type Missing, type Read } from "../predictions/read/missing.ts";
 import {
   type Acceptance,
+  NOT_CHECKED,
+  type NotChecked,
   type ReadinessFinding,
   type ReadinessReport,
   SEVERITIES,
@@ -25,6 +27,7 @@ const MISSING_TEXT = {
     say`not allowed to read ${resource}: grant access with a ClusterRole`,
   failed: (why: Text) => why,
   notServed: (what: Text) => say`the cluster does not serve ${what}`,
+  unsupported: (why: Text) => why,
   otherServer: () => OTHER_SERVER,
   notSampled: () => say`metrics were not sampled: run again without "--sample 0s"`,
   disposable: () => say`a disposable cluster needs no backup`,
@@ -65,9 +68,23 @@ export function judge(
     const acceptance = entries.find(({ until }) => until >= today);
     return { finding, acceptance, expired: acceptance === undefined ? entries[0] : undefined };
   });
-  // One baseline serves checks with and without a prediction.
-  const isForThisCheck = ({ finding }: Acceptance): boolean =>
-    finding.startsWith("loss-") === (prediction !== undefined);
+  const notChecked = judged.flatMap(({ rule: { id: rule }, results }) =>
+    results.flatMap((each): readonly NotChecked[] => {
+      if (!("unchecked" in each)) return [];
+      const why = print(each.unchecked);
+      if (each.isUnread !== true) return [{ rule, why }];
+      const acceptance = accepted.find(
+        (entry) => entry.until >= today && matchesAcceptance(entry, NOT_CHECKED + rule),
+      );
+      return [{ rule, why, unread: true, ...(acceptance && { acceptance }) }];
+    }),
+  );
+  const unread = notChecked.filter((each) => each.unread).map(({ rule }) => rule);
+  const ids = [...found.map(({ id }) => id), ...unread.map((rule) => NOT_CHECKED + rule)];
+  // One baseline serves checks with and without a prediction, and an unread rule may hide a finding.
+  const isJudged = ({ finding }: Acceptance): boolean =>
+    finding.replace(NOT_CHECKED, "").startsWith("loss-") === (prediction !== undefined) &&
+    !unread.includes(finding.split("/")[0] ?? "");
   return {
     schema: "firedrill.dev/check/v1",
     checkedAt: at.toISOString(),
@@ -85,14 +102,10 @@ export function judge(
     accepted: sorted.flatMap(({ finding, acceptance }) =>
       acceptance === undefined ? [] : [{ ...finding, acceptance }],
     ),
-    notChecked: judged.flatMap(({ rule, results }) =>
-      results.flatMap((each) =>
-        "unchecked" in each ? [{ rule: rule.id, why: print(each.unchecked) }] : [],
-      ),
-    ),
+    notChecked,
     passed: judged.flatMap(({ rule, results }) => (results.length === 0 ? [rule.id] : [])),
     unmatched: accepted.filter(
-      (entry) => isForThisCheck(entry) && !found.some(({ id }) => matchesAcceptance(entry, id)),
+      (entry) => isJudged(entry) && !ids.some((id) => matchesAcceptance(entry, id)),
     ),
     ...(prediction && { prediction }),
   };
@@ -104,18 +117,28 @@ function judgeOne(
   nowMs: number,
   targetFlags: string,
 ): readonly (RuleFinding | Unchecked)[] {
-  const reasons = rule.needs.flatMap((item) => {
+  const reads = rule.needs.map((item): Read<unknown> => {
     const read = snapshot[item];
     if (read === undefined) throw new Error(`${item} was not read`);
-    return "missing" in read ? [MISSING_TEXT[read.missing.kind](read.missing.detail)] : [];
+    return read;
   });
-  if (reasons.length > 0) return distinctTexts(reasons).map((unchecked) => ({ unchecked }));
+  const reasons = reads.flatMap((read) => ("missing" in read ? [read.missing] : []));
+  if (reasons.length > 0) return listMissing(reasons);
   const seen = Object.fromEntries(
     Object.entries(snapshot).flatMap(([item, read]) =>
       "value" in read ? [[item, read.value]] : [],
     ),
   );
-  return rule.judge(seen as unknown as ClusterFacts, nowMs, targetFlags);
+  const gaps = reads.flatMap((read) => ("value" in read ? (read.gap ?? []) : []));
+  return [...rule.judge(seen as unknown as ClusterFacts, nowMs, targetFlags), ...listMissing(gaps)];
+}
+
+/** A rule that doesn't apply here is no promise, whatever else it could not read. */
+function listMissing(reasons: readonly Missing[]): readonly Unchecked[] {
+  const isUnread = reasons.every(isFailure);
+  return distinctTexts(reasons.map(({ kind, detail }) => MISSING_TEXT[kind](detail))).map(
+    (unchecked) => ({ unchecked, isUnread }),
+  );
 }
 
 function toFinding(
@@ -135,7 +158,8 @@ function toFinding(
   };
 }
 
-/** A trailing star matches any suffix. */
+/** A trailing star matches any suffix. An entry for findings never accepts an unread rule. */
 function matchesAcceptance({ finding }: Acceptance, id: string): boolean {
+  if (id.startsWith(NOT_CHECKED) && !finding.startsWith(NOT_CHECKED)) return false;
   return finding.endsWith("*") ? id.startsWith(finding.slice(0, -1)) : id === finding;
 }

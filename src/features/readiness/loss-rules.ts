@@ -3,6 +3,8 @@
 import { sentence } from "../../text/layout.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
+import { describeUnread } from "../predictions/assumptions.ts";
+import type { Resource } from "../predictions/cluster.ts";
 import { stopsControlPlane } from "../predictions/control-plane-loss.ts";
 import type { Answer, PredictedLoss, WorkloadPrediction } from "../predictions/core/records.ts";
 import { describeCondition, describeCures, describeOutlook } from "../predictions/report/words.ts";
@@ -87,24 +89,28 @@ const RULES: readonly LossRule[] = [
 ];
 
 /**
- * Builds the rules for these losses. `gaps` are listed as not checked. Without losses, the rules
- * are only good for their texts.
+ * Builds the rules for these losses. `gaps` and the `unread` kinds are listed as not checked.
+ * Without losses, the rules are only good for their texts.
  */
 export function lossRules(
   losses: readonly Loss[] = [],
   gaps: readonly Text[] = [],
-  hasBudgets = true,
+  unread: readonly Resource[] = [],
 ): readonly Rule[] {
   return RULES.map(({ answer, ...rule }) => ({
     ...rule,
     needs: [],
     judge: () => [
       ...(answer === null ? findEffects(losses) : findWorkloads(losses, answer, rule.severity)),
-      ...(answer === "blocks" && !hasBudgets
+      ...(answer === "blocks" && unread.includes("poddisruptionbudgets")
         ? [{ unchecked: say`the budgets could not be read` }]
         : []),
       ...(answer === "down"
-        ? [...gaps.map((unchecked) => ({ unchecked })), ...listUnknown(losses)]
+        ? [
+            ...unread.map((each) => ({ unchecked: describeUnread(each), isUnread: true })),
+            ...gaps.map((unchecked) => ({ unchecked })),
+            ...listUnknown(losses),
+          ]
         : []),
     ],
   }));

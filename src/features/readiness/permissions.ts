@@ -1,5 +1,4 @@
 // Permissions that `firedrill check` needs beyond opening its target and reading its state.
-// Anything it may not read is listed as not checked.
 
 import type { KubeSubject, Permission } from "../../core/kube/permission.ts";
 import { METRIC_PERMISSIONS } from "../../core/target/metrics.ts";

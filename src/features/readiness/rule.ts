@@ -18,6 +18,8 @@ export interface RuleFinding {
 /** Something that the rule cannot check here, with the reason. */
 export interface Unchecked {
   readonly unchecked: Text;
+  /** The rule applies, but a read was denied or failed. That keeps the check from passing. */
+  readonly isUnread?: boolean;
 }
 
 export interface Rule<Needs extends Item = Item> {

@@ -33,6 +33,7 @@ test("a malformed object skips the rules that need its list, and the reason name
   const { notChecked, passed } = await checkReady(cluster);
   expect(notChecked).toContainEqual({
     rule: "webhooks",
+    unread: true,
     why: reports("Service", "spec.selector", "KUBE_CALL_FAILED"),
   });
   expect(passed).toContain("nodes");

@@ -3,7 +3,7 @@
 
 import { createError, errorAndAdvice, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { isNodeReady } from "../../core/kube/node-status.ts";
+import { isNodeReady, isSimulated } from "../../core/kube/node-status.ts";
 import type { EndpointSlice, Node } from "../../core/kube/objects.ts";
 import { patientKube } from "../../core/patient-kube.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -78,14 +78,6 @@ export async function surveyCluster(
     otherNodes: real.map(({ metadata }) => metadata.name).filter((name) => !nodes.includes(name)),
     servers: await listApiServers(kube, items, signal),
   };
-}
-
-function isSimulated({ metadata: { annotations = {}, labels = {} }, status }: Node): boolean {
-  return (
-    "kwok.x-k8s.io/node" in annotations ||
-    ["kwok", "virtual-kubelet"].includes(labels["type"] ?? "") ||
-    /^(kwok|fake)/.test(status?.nodeInfo?.kubeletVersion ?? "")
-  );
 }
 
 function takesPods(node: Node): boolean {

@@ -13,10 +13,17 @@ export interface Missing {
     | "failed"
     | "otherServer"
     | "notServed"
+    | "unsupported"
     | "disposable"
     | "notSampled";
   /** A resource name or an error message. */
   readonly detail: string;
 }
 
-export type Read<T> = { readonly value: T } | { readonly missing: Missing };
+/** `gap` is the reason why a value is incomplete. */
+export type Read<T> = { readonly value: T; readonly gap?: Missing } | { readonly missing: Missing };
+
+/** Whether the item should have been readable. The other kinds don't apply, or were turned off. */
+export function isFailure({ kind }: Missing): boolean {
+  return kind === "forbidden" || kind === "failed";
+}

@@ -1,7 +1,7 @@
 // Reads lists page by page and keeps only the fields that rules use, so that a hundred thousand
 // pods fit in memory.
 import { errorLine, FiredrillError } from "../../../core/errors.ts";
-import type { AnyObject, RawKube } from "../../../core/kube/api-signs.ts";
+import { type AnyObject, getObjects, type RawKube } from "../../../core/kube/api-signs.ts";
 import { DeadlineError } from "../../../util/clock.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import type { Missing, Read } from "./missing.ts";
@@ -29,7 +29,10 @@ export async function readList<T>(
       const query = `limit=${PAGE}${from === "" ? "" : `&continue=${encodeURIComponent(from)}`}`;
       const { status, body } = await kube.raw(`${path}?${query}`, { deadlineMs: PAGE_MS }, signal);
       if (status === 404) return { value: [] };
-      if (status === 401 || status === 403) return missing("forbidden", path.split("/").at(-1));
+      if (status === 401 || status === 403)
+        return (await lacksGroup(kube, path, signal))
+          ? { value: [] }
+          : missing("forbidden", path.split("/").at(-1));
       // The first page's resource version was compacted meanwhile, so start over, once.
       if (status === GONE && from !== "" && !isRetry) {
         [kept, from, isRetry] = [[], "", true];
@@ -46,6 +49,14 @@ export async function readList<T>(
   }, signal);
 }
 
+/** The API checks permissions first, so it also denies a resource that isn't installed. */
+async function lacksGroup(kube: RawKube, path: string, signal: AbortSignal): Promise<boolean> {
+  const group = /^\/apis\/([^/]+)/.exec(path)?.[1];
+  if (group === undefined) return false;
+  const groups = getObjects(await readOne(kube, "/apis", signal), "value", "groups");
+  return groups.length > 0 && !groups.some(({ name }) => name === group);
+}
+
 /** One object or document at a path; null where there is none. */
 export async function readOne(
   kube: RawKube | null,
@@ -56,6 +67,7 @@ export async function readOne(
   return attempt(async () => {
     const { status, body } = await kube.raw(path, {}, signal);
     if (status === 401 || status === 403) return missing("forbidden", path);
+    if (status !== 200 && status !== 404) return missing("failed", `${path}: HTTP ${status}`);
     const found = status === 200 ? parseJson(body) : null;
     return { value: isObject(found) ? found : null };
   }, signal);

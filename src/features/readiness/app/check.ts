@@ -17,7 +17,7 @@ import { countAnswers } from "../../predictions/core/records.ts";
 import { readOne } from "../../predictions/read/read-list.ts";
 import type { Question } from "../../predictions/scenarios.ts";
 import { type CollectOptions, collect } from "../collect.ts";
-import { isAtLeast, type ReadinessReport, type Severity } from "../core/records.ts";
+import { isAtLeast, isUnmeasured, type ReadinessReport, type Severity } from "../core/records.ts";
 import { type JudgeInput, judge } from "../judge.ts";
 import { rules } from "../rules/index.ts";
 import { collectBoth } from "../standby/collect.ts";
@@ -68,8 +68,10 @@ export async function checkReadiness(io: Io, options: CheckOptions): Promise<Che
   return { report, shown, exitCode: chooseExitCode(report, failOn) };
 }
 
-function chooseExitCode({ findings, prediction }: ReadinessReport, failOn: Severity): number {
+function chooseExitCode(report: ReadinessReport, failOn: Severity): number {
+  const { findings, notChecked, prediction } = report;
   if (findings.some(({ severity }) => isAtLeast(severity, failOn))) return EXIT.failed;
+  if (notChecked.some(isUnmeasured)) return EXIT.inconclusive;
   const { answered, unknown } = countAnswers(prediction ?? { losses: [] });
   return unknown > 0 && answered === 0 ? EXIT.inconclusive : EXIT.passed;
 }

@@ -63,8 +63,8 @@ async function answerQuestions(
     cluster: {},
     rules: lossRules(
       prediction.losses,
-      [...gaps, ...listGaps(snapshot)],
-      !snapshot.unread.includes("poddisruptionbudgets"),
+      [...gaps, ...listGaps({ ...snapshot, unread: [] })],
+      snapshot.unread,
     ),
     target: { ...target, kubernetes: snapshot.version || null },
     at,

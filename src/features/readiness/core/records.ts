@@ -49,6 +49,18 @@ export interface CheckedRule {
   readonly source: string;
 }
 
+export interface NotChecked {
+  readonly rule: string;
+  readonly why: string;
+  /** The rule applies, but a read was denied or failed. */
+  readonly unread?: true;
+  /** The baseline's entry that does without this rule. */
+  readonly acceptance?: Acceptance;
+}
+
+/** A baseline accepts that a rule can't be read by this prefix and the rule's id. */
+export const NOT_CHECKED = "not-checked/";
+
 export interface ReadinessReport {
   readonly schema: "firedrill.dev/check/v1";
   /** RFC 3339. */
@@ -69,7 +81,7 @@ export interface ReadinessReport {
   readonly findings: readonly ReadinessFinding[];
   readonly accepted: readonly (ReadinessFinding & { readonly acceptance: Acceptance })[];
   /** Rules, or parts of them, that could not be checked. */
-  readonly notChecked: readonly { readonly rule: string; readonly why: string }[];
+  readonly notChecked: readonly NotChecked[];
   /** Ids of rules that were checked in full and found nothing. */
   readonly passed: readonly string[];
   /** Entries of the baseline that no finding matches. */
@@ -81,4 +93,9 @@ export interface ReadinessReport {
 /** Whether one severity is at least as bad as another. */
 export function isAtLeast(severity: Severity, min: Severity): boolean {
   return SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf(min);
+}
+
+/** Whether this keeps the check from passing: a failed read that the baseline doesn't accept. */
+export function isUnmeasured({ unread, acceptance }: NotChecked): boolean {
+  return unread === true && acceptance === undefined;
 }

@@ -62,7 +62,7 @@ export function compareEncryption(
     ...(outdated.length > 0
       ? [
           {
-            unchecked: say`the encryption configuration on ${joinMachines(outdated)} has changed since the API server started, so that server may still use other keys`,
+            unchecked: say`the encryption configuration on ${joinMachines(outdated)} has a modification time after the API server's start, so that server may still use other keys`,
           },
         ]
       : []),

@@ -240,7 +240,7 @@ test.each([
 });
 
 test.each([
-  ["", [expect.stringMatching(/on cp-3 has changed since the API server started/)]],
+  ["", [expect.stringMatching(/on cp-3 has a modification time after/)]],
   ["--encryption-provider-config-automatic-reload\n", []],
 ])("an encryption file that is newer than its server, with %j", async (flag, unchecked) => {
   const usual = encrypt("secrets", aes("a"));

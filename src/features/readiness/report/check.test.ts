@@ -80,9 +80,12 @@ test("the terminal lists the worst findings first, with reason and fix, then wha
       Nodes are ready and free of resource pressure      1      · low
 
       - N of N rules found no problems. 1 could not be checked in full.
+      - Fix the errors under "Not checked". If access was denied, apply the role that "firedrill rbac
+        --check" prints. To do without a rule, accept it in the --baseline file, as in "finding:
+        not-checked/aggregated-apis".
       - To see what losing each node or zone would do, add --lose node or --lose zone.
 
-    ✗ 3 findings: 1 high, 1 medium, 1 low
+    ✗ 3 findings: 1 high, 1 medium, 1 low; could not read the data for 1 rule
       etcd has 2 members and cannot survive a failure.
       cluster:prod · Kubernetes v1.34.4
 
@@ -148,7 +151,7 @@ test("JUnit fails findings at or above the threshold and reports the rest", asyn
     "high",
     "medium",
   ]);
-  expect(all(root, "skipped")).toHaveLength(1);
+  expect(all(root, "error")).toHaveLength(1);
   expect(all(parseMarkup(renderCheckJunit(report, "high"), false), "failure")).toHaveLength(1);
 });
 

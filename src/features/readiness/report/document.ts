@@ -29,13 +29,19 @@ import { listNames } from "../../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../../text/say.ts";
 import { PREDICTION_STYLE, predictionSections } from "../../predictions/report/sections.ts";
 import { describeMethod } from "../../predictions/report/text.ts";
-import type { ReadinessFinding, ReadinessReport, Severity } from "../core/records.ts";
+import {
+  NOT_CHECKED,
+  type ReadinessFinding,
+  type ReadinessReport,
+  type Severity,
+} from "../core/records.ts";
 import {
   checkedTarget,
   describeScope,
   type FindingGroup,
   groupFindings,
   groupFixes,
+  listUnreadRules,
   ruleTitle,
   summarizeCheck,
 } from "./groups.ts";
@@ -129,6 +135,8 @@ function openCheck(report: ReadinessReport): Opening {
     status === "passed"
       ? say`Nothing to fix. Run a drill to test the recovery itself.`
       : say`Run a drill to test the workloads that have no answer.`;
+  const advice = adviseOnUnread(report);
+  const fix = worst?.fix ?? groups[0]?.rule.fix;
   return {
     tone: OUTCOME_TONE[status],
     sign,
@@ -144,12 +152,26 @@ function openCheck(report: ReadinessReport): Opening {
     notes: [
       ...(prediction === undefined ? [] : [describeMethod(prediction)]),
       ...(worst === undefined ? [] : [describeScope(report)]),
+      ...(status === "failed" && advice !== null ? [advice] : []),
       ...(mayPredict
         ? [say`To see what losing each node or zone would do, add --lose node or --lose zone.`]
         : []),
     ],
-    next: { text: worst?.fix ?? groups[0]?.rule.fix ?? calm, commands: [] },
+    next: { text: (status === "failed" ? null : advice) ?? fix ?? calm, commands: [] },
   };
+}
+
+/** Null if everything was read, or the baseline accepts the rest. */
+function adviseOnUnread(report: ReadinessReport): Text | null {
+  const [rule] = listUnreadRules(report);
+  if (rule === undefined) return null;
+  const role = `firedrill rbac ${report.prediction === undefined ? "--check" : "--predict"}`;
+  const grant =
+    report.target.against === undefined
+      ? say`If access was denied, apply the role that "${role}" prints.`
+      : say`If access was denied, grant the permissions in docs/reference/sites.md.`;
+  const accept = say`To do without a rule, accept it in the --baseline file, as in "finding: ${NOT_CHECKED + rule}".`;
+  return joinWith([say`Fix the errors under "Not checked".`, grant, accept], " ");
 }
 
 function groupSection(group: FindingGroup, showsAll: boolean): Section {
@@ -200,6 +222,9 @@ function describeFinding(
 /** The collapsed sections, which hold no open findings. */
 function listOtherSections(report: ReadinessReport, showsAll: boolean): readonly Section[] {
   const { notChecked, accepted, unmatched, passed, prediction } = report;
+  const waived = notChecked.flatMap(({ rule, why, acceptance }) =>
+    acceptance === undefined ? [] : [{ what: why, id: NOT_CHECKED + rule, acceptance }],
+  );
   const part = (
     id: string,
     title: Text,
@@ -213,14 +238,17 @@ function listOtherSections(report: ReadinessReport, showsAll: boolean): readonly
     ...part(
       "not-checked",
       say`Not checked`,
-      [...Map.groupBy(notChecked, ({ why }) => why)].map(
-        ([why, of]) => say`${listNames(of.map(({ rule }) => rule))}: ${why}`,
-      ),
+      [
+        ...Map.groupBy(
+          notChecked.filter(({ acceptance }) => acceptance === undefined),
+          ({ why }) => why,
+        ),
+      ].map(([why, of]) => say`${listNames(of.map(({ rule }) => rule))}: ${why}`),
     ),
     ...part(
       "accepted",
       say`Accepted by the baseline`,
-      accepted.map(({ what, id, acceptance: { by, until, why } }) =>
+      [...accepted, ...waived].map(({ what, id, acceptance: { by, until, why } }) =>
         withNote(phrase(what, code(id)), say`accepted until ${until} by ${by}: ${why}`),
       ),
     ),

@@ -7,6 +7,7 @@ import { counted, say, type Text } from "../../../text/say.ts";
 import { countAnswers } from "../../predictions/core/records.ts";
 import {
   type CheckedRule,
+  isUnmeasured,
   type ReadinessFinding,
   type ReadinessReport,
   SEVERITIES,
@@ -70,19 +71,30 @@ export interface CheckSummary {
 }
 
 /**
- * Gives a check its status and headline. Findings of low severity pass, but workloads that a
- * prediction has no answer for don't.
+ * Gives a check its status and headline. Findings of low severity pass, but unread rules, and
+ * workloads that a prediction has no answer for, don't.
  */
-export function summarizeCheck({ findings, prediction }: ReadinessReport): CheckSummary {
+export function summarizeCheck(report: ReadinessReport): CheckSummary {
+  const { findings, prediction } = report;
+  const unread = listUnreadRules(report).length;
   const { unknown } = countAnswers(prediction ?? { losses: [] });
   const found = findingsHeadline(findings);
-  const headline =
+  const answered =
     unknown === 0 ? found : say`${found}; no answer for ${counted(unknown, "workload")}`;
+  const headline =
+    unread === 0
+      ? answered
+      : say`${answered}; could not read the data for ${counted(unread, "rule")}`;
   if (findings.some(({ severity }) => severity !== "low"))
     return { status: "failed", sign: "✗", headline };
-  return unknown === 0
+  return unknown + unread === 0
     ? { status: "passed", sign: "✓", headline }
     : { status: "inconclusive", sign: "?", headline };
+}
+
+/** The ids of the rules that keep the check from passing, because a read failed. */
+export function listUnreadRules({ notChecked }: ReadinessReport): readonly string[] {
+  return [...new Set(notChecked.filter(isUnmeasured).map(({ rule }) => rule))];
 }
 
 /** Each fix with the findings that it applies to. A finding's own fix overrides its rule's. */

@@ -2,7 +2,12 @@
 
 import { plainText } from "../../../report/html/escape.ts";
 import { version } from "../../../util/version.ts";
-import type { ReadinessFinding, ReadinessReport, Severity } from "../core/records.ts";
+import {
+  isUnmeasured,
+  type ReadinessFinding,
+  type ReadinessReport,
+  type Severity,
+} from "../core/records.ts";
 import { checkedTarget } from "./groups.ts";
 
 const LEVEL: Readonly<Record<Severity, string>> = { high: "error", medium: "warning", low: "note" };
@@ -59,12 +64,12 @@ export function renderCheckSarif(report: ReadinessReport): string {
         },
         invocations: [
           {
-            executionSuccessful: true,
+            executionSuccessful: !report.notChecked.some(isUnmeasured),
             endTimeUtc: report.checkedAt,
-            toolExecutionNotifications: report.notChecked.map(({ rule, why }) => ({
-              descriptor: { id: rule },
-              level: "note",
-              message: { text: plainText(`not checked: ${why}`) },
+            toolExecutionNotifications: report.notChecked.map((each) => ({
+              descriptor: { id: each.rule },
+              level: isUnmeasured(each) ? "error" : "note",
+              message: { text: plainText(`not checked: ${each.why}`) },
             })),
           },
         ],

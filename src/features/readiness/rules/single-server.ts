@@ -36,6 +36,10 @@ export const singleServer = defineRule({
         ? [
             {
               unchecked: say`could not read the server addresses of ${joinNames(unread)}: that needs SSH, and the role from firedrill rbac --check`,
+              // Only the settings on a machine need SSH.
+              isUnread: routes.some(
+                ({ hosts, machine }) => hosts === null && machine === undefined,
+              ),
             },
           ]
         : []),

@@ -193,7 +193,7 @@ const replication = defineRule({
   source: "https://www.postgresql.org/docs/current/warm-standby.html",
   judge: ({ bothDatabases: { own, standby } }) => {
     const silent = [...own, ...standby].flatMap((each) =>
-      "why" in each ? [{ unchecked: say`${each.key}: ${each.why}` }] : [],
+      "why" in each ? [{ unchecked: say`${each.key}: ${each.why}`, isUnread: true }] : [],
     );
     const writers = own.filter((each) => "system" in each).filter(({ isWritable }) => isWritable);
     if (writers.length + silent.length === 0)

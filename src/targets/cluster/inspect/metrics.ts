@@ -8,6 +8,7 @@ import {
   getThroughApi,
   kubeletPages,
   METRICS_MS,
+  NoMetricsError,
 } from "../../../clients/kube/metrics.ts";
 import { errorLine, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
@@ -115,8 +116,9 @@ async function nodeMetrics(
     signal,
   );
   if (exitCode === 0) return stdout;
-  if (exitCode === NOT_RUNNING) throw new Error(`no kube-${role} runs on node "${name}"`);
-  if (exitCode === NO_CLIENT) throw new Error(`node "${name}" has neither curl nor kubectl`);
+  if (exitCode === NOT_RUNNING) throw new NoMetricsError(`no kube-${role} runs on node "${name}"`);
+  if (exitCode === NO_CLIENT)
+    throw new NoMetricsError(`node "${name}" has neither curl nor kubectl`);
   throw new Error(stderr.trim().split("\n").at(-1) ?? `exit code ${exitCode}`);
 }
 
@@ -138,7 +140,9 @@ async function podPages(
   const read = (pod: string): Promise<string> => {
     const path = `/api/v1/namespaces/kube-system/pods/https:${encodeURIComponent(pod)}:${PORTS[role]}/proxy/metrics`;
     return getThroughApi(kube, path, null, signal).catch(() => {
-      throw new Error("it serves metrics only on its own node; add ssh to the cluster's profile");
+      throw new NoMetricsError(
+        "it serves metrics only on its own node; add ssh to the cluster's profile",
+      );
     });
   };
   return Promise.all(pods.map((pod) => fetchMetricsPage(pod, () => read(pod), signal)));

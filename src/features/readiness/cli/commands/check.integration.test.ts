@@ -3,7 +3,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { parseAllDocuments } from "yaml";
 import { databaseFile, snapshotBytes } from "../../../../../test/support/backup-files.ts";
 import {
   type FakeApiServer,
@@ -24,6 +25,11 @@ let pki: TestPki;
 let server: FakeApiServer;
 let cluster: ReadyCluster;
 let dir: string;
+let isAllowed: (path: string) => boolean;
+
+beforeEach(() => {
+  isAllowed = () => true;
+});
 
 beforeAll(async () => {
   dir = mkdtempSync(join(tmpdir(), "firedrill-check-"));
@@ -35,6 +41,10 @@ beforeAll(async () => {
   const kube = readOnlyKube(cluster);
   server.answer = ({ method, path }, response) => {
     if (method !== "GET") throw new Error(`a check only reads: ${method} ${path}`);
+    if (!isAllowed(path.replace(/\?.*/, "")))
+      return void response
+        .writeHead(403)
+        .end(JSON.stringify({ kind: "Status", reason: "Forbidden", code: 403 }));
     void kube
       .raw(path, {}, new AbortController().signal)
       .then(({ status, body }) => response.writeHead(status).end(body));
@@ -146,4 +156,74 @@ test.each([
     (await check("--backups", "fresh.db", "--json")).out,
   ) as ReadinessReport;
   expect(report[list].map(({ rule }) => rule)).toContain("backup-age");
+});
+
+/** What Kubernetes lets every account read. */
+const isPublic = (path: string): boolean =>
+  /^\/(version|readyz|api(\/v1)?|apis(\/[^/]+){0,2})$/.test(path);
+
+/** Accepts every finding, and these other entries. */
+function baseline(...more: readonly string[]): readonly string[] {
+  const accepted = ["*", ...more].map((finding) => ({
+    finding,
+    until: "2999-01-01",
+    by: "me",
+    why: "known",
+  }));
+  writeFileSync(
+    join(dir, "all.yaml"),
+    JSON.stringify({ apiVersion: "firedrill.dev/v1", kind: "Baseline", accepted }),
+  );
+  return ["--baseline", "all.yaml"];
+}
+
+test("an account without a role is inconclusive in every format, and learns the cure", async () => {
+  isAllowed = isPublic;
+  const { code, out, err } = await check(...baseline(), "--junit", "a.xml", "--sarif", "a.sarif");
+  expect([code, err.replace(/written to .*\n/g, "")]).toEqual([3, ""]);
+  expect(out.replace(/\s+/g, " ")).toMatch(
+    /\? No findings; could not read .*rbac --check.*not-checked\//,
+  );
+  expect(readFileSync(join(dir, "a.xml"), "utf8")).toContain("<error");
+  expect(readFileSync(join(dir, "a.sarif"), "utf8")).toContain('"executionSuccessful": false');
+});
+
+test("a baseline does without a rule by its name, and the rule stays listed", async () => {
+  isAllowed = (path) => !path.endsWith("/proxy/configz");
+  expect((await check(...baseline("not-checked/webhooks"))).code).toBe(3);
+  const { code, out } = await check(...baseline("not-checked/kubelet-rotation"));
+  expect(code).toBe(0);
+  expect(out).toContain("not-checked/kubelet-rotation");
+});
+
+test("the role from rbac --check passes a healthy cluster", async () => {
+  const { io, ran } = captureIo(dir);
+  const { out } = ran(await runCli(["rbac", "--check"], io));
+  type Rule = Partial<Record<"resources" | "resourceNames" | "nonResourceURLs", string[]>>;
+  const roles = parseAllDocuments(out).map(
+    (each) => each.toJS() as { metadata: { namespace?: string }; rules?: Rule[] },
+  );
+  isAllowed = (path) => {
+    // The pods' proxy passes no credentials on, so only SSH reaches these metrics.
+    if (path.includes("/pods/https")) return false;
+    const [, namespace, resource, name = "", sub = ""] =
+      /^\/(?:api|apis\/[^/]+)\/[^/]+(?:\/namespaces\/([^/]+))?\/([^/]+)(?:\/([^/]+)(\/[^/]+)?)?/.exec(
+        path,
+      ) ?? [];
+    const grants = ({ resources, resourceNames, nonResourceURLs }: Rule): boolean =>
+      nonResourceURLs?.includes(path) ??
+      (resources?.includes(resource + sub) === true && resourceNames?.includes(name) !== false);
+    return (
+      isPublic(path) ||
+      roles.some(
+        ({ metadata, rules = [] }) =>
+          [undefined, namespace].includes(metadata.namespace) && rules.some(grants),
+      )
+    );
+  };
+  cluster.api["/metrics"] = "process_start_time_seconds 1\n";
+  cluster.api["/api/v1/namespaces/kube-system/pods"] = cluster.api["/api/v1/pods"].slice(2, 3);
+  const checked = await check(...baseline(), "--sample", "1ms");
+  expect(checked.code, checked.out).toBe(0);
+  expect(checked.out).toContain("work-queues");
 });

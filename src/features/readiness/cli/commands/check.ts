@@ -128,7 +128,10 @@ export const help: CommandHelp = {
     [0, "no finding at or above --fail-on"],
     [1, "at least one finding at or above --fail-on"],
     [2, "a bad command line or baseline, or no such target"],
-    [3, "the cluster could not be read, or a prediction has no answer for any workload"],
+    [
+      3,
+      "a read that a rule needs was denied or failed, or a prediction has no answer for any workload",
+    ],
   ],
 };
 
