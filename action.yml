@@ -55,10 +55,10 @@ inputs:
     description: A folder, s3://BUCKET/PREFIX, gs://BUCKET/PREFIX or az://CONTAINER/PREFIX.
     default: reports
   repeat:
-    description: How often each playbook runs.
-    default: "1"
+    description: How often each playbook runs. By default once, or five times with compare.
+    default: ""
   compare:
-    description: A folder or bucket with the main branch's reports. The step fails if these runs are worse.
+    description: A folder or bucket with the main branch's reports. The step fails if these runs are worse, or too few.
     default: ""
   min-change:
     description: The smallest change that matters, such as 30% or 30%,500ms.

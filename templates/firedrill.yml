@@ -16,7 +16,7 @@ spec:
     allow-host: { default: "", description: "Hosts outside the cluster that deployed pods may reach, each as HOST:PORT, separated by spaces." }
     unsealed: { type: boolean, default: false, description: Let deployed pods reach whatever the runner can. }
     cluster-logs: { type: boolean, default: false, description: Keep the cluster's logs after a failure. Secrets in them are not masked. }
-    options: { default: "", description: "More options of firedrill run, such as --namespace shop --repeat 5 --compare main-reports. A playbook with your own commands needs --target kind here, unless it names kind itself." }
+    options: { default: "", description: "More options of firedrill run, such as --namespace shop --compare main-reports. A playbook with your own commands needs --target kind here, unless it names kind itself." }
     node-image: { default: "", description: "Empty: the configuration file's own, or else kindest/node:v1.34.0." }
     kind-version: { default: v0.33.0 }
     kubectl-version: { default: v1.34.0 }

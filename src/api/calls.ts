@@ -1,11 +1,13 @@
 // Maps each API call to its function in `app`. Results are copied field by field, so that nothing
 // becomes public by accident.
+
 import { existsSync } from "node:fs";
 import type { Io } from "../app/io.ts";
 import { planPlaybook } from "../app/plan/plan.ts";
 import { readPlanFile, type SavedPlan } from "../app/plan/plan-file.ts";
 import { type LoadedPlaybook, readNamedPlaybooks } from "../app/playbooks/load-playbooks.ts";
 import type { AddRequest } from "../app/playbooks/playbook-loader.ts";
+import { defaultRepeat } from "../app/playbooks/runs-once.ts";
 import { validateFiles, validatePlaybooks } from "../app/playbooks/validate.ts";
 import { recover as recoverRuns } from "../app/recover/recover.ts";
 import { loadRegistry } from "../app/registry.ts";
@@ -124,7 +126,9 @@ async function run(io: Io, given: object): Promise<Api.RunResult> {
     seed,
     operator,
     retry,
-    repeat,
+    repeat:
+      repeat ??
+      defaultRepeat(loaded, { isCompared: compare !== null, hasPlan: saved !== undefined }),
     language: ENGLISH,
   };
 

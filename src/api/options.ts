@@ -31,7 +31,7 @@ export const OPTIONS = {
       reports: optional,
       operator: optional,
       retry: z.boolean().default(false),
-      repeat: z.int().min(1).max(1000).default(1),
+      repeat: z.int().min(1).max(1000).optional(),
       compare: optional,
       minChange: z.union([text.transform((amount) => [amount]), z.array(text)]).optional(),
       baselineBranch: optional,

@@ -98,9 +98,15 @@ export interface RunOptions extends Omit<PlanOptions, "out"> {
   readonly operator?: string;
   /** Runs an inconclusive playbook once more. */
   readonly retry?: boolean;
-  /** Runs the playbook this many times. The result describes the last run that ended worst. */
+  /**
+   * Runs the playbook this many times: by default once, or five times with `compare`. The result
+   * describes the last run that ended worst.
+   */
   readonly repeat?: number;
-  /** The folder or bucket with the main branch's runs. If the new ones are worse, `ok` is false. */
+  /**
+   * The folder or bucket with the main branch's runs. If the new ones are worse or too few, `ok` is
+   * false.
+   */
   readonly compare?: string;
   /** The smallest change that matters, such as "30%" or ["30%", "500ms"]. */
   readonly minChange?: string | readonly string[];

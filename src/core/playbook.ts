@@ -194,6 +194,8 @@ export interface Playbook {
   readonly workloads?: ByWorkload<WorkloadSettings>;
   readonly file: string;
   readonly sha256: string;
+  /** The digest of the values under `spec`, which comments and formatting don't change. */
+  readonly specDigest?: string;
   readonly name: string;
   readonly title: string;
   readonly description: string | null;

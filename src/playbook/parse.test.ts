@@ -92,6 +92,7 @@ test("fills in every default of the smallest playbook", () => {
   expect(parseValid(MINIMAL)).toEqual({
     file: "p.yaml",
     sha256: sha256(MINIMAL),
+    specDigest: expect.any(String),
     name: "least",
     title: "The least there can be",
     description: null,
@@ -137,6 +138,7 @@ test("reads every key", () => {
   expect(parseValid(FULL, { hold: "5s", n: "4" })).toEqual({
     file: "p.yaml",
     sha256: sha256(FULL),
+    specDigest: expect.any(String),
     name: "most",
     title: "The most there can be",
     description: "Because.",
@@ -459,3 +461,12 @@ test.each([
     expect(problems).toEqual([expect.stringMatching(new RegExp(`^5:.*${message}`))]);
   },
 );
+
+test("the digest of the spec changes with its values, and not with how they are written", () => {
+  const digest = (from: string, to: string) => parseValid(MINIMAL.replace(from, to)).specDigest;
+  const step = "- { name: Kill, drill: crash }";
+  const usual = parseValid(MINIMAL).specDigest;
+  expect(digest(step, '# Ask first.\n    - drill: "crash"\n      name: Kill')).toBe(usual);
+  expect(digest("The least", "All")).toBe(usual);
+  expect(digest("drill: crash", "drill: crash, hold: 9s")).not.toBe(usual);
+});

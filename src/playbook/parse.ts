@@ -29,6 +29,7 @@ import {
   type PlaybookShape,
   playbookShape,
 } from "./schema/schema.ts";
+import { digestSpec } from "./schema/spec-digest.ts";
 import { toTargetSpec } from "./schema/target-spec.ts";
 import { checkSources, type NamedFile } from "./sources.ts";
 import { readStops, type Stops } from "./stops.ts";
@@ -165,7 +166,7 @@ export function parsePlaybook(
   const place = (finding: Finding): Problem =>
     makeProblem(locateFinding(tree, finding, body), finding, file, body, lines);
   return {
-    playbook: { file, sha256: sha256(text), ...parts },
+    playbook: { file, sha256: sha256(text), specDigest: digestSpec(tree), ...parts },
     files: files.map((named) => ({
       ...named,
       problem: (found) => place({ path: named.path, ...found }),

@@ -33,6 +33,7 @@ export function runStarted(
       controls: playbook.controls,
       file: playbook.file,
       sha256: playbook.sha256,
+      ...(playbook.specDigest !== undefined && { specDigest: playbook.specDigest }),
     },
     parameters: Object.fromEntries(
       Object.entries(playbook.parameters).map(([name, { value }]) => [name, value]),

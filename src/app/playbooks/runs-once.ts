@@ -2,6 +2,7 @@
 import { createError } from "../../core/errors.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import { say, type Text } from "../../text/say.ts";
+import { COMPARED_RUNS } from "../baseline-runs.ts";
 
 export function makesChange({ method }: Playbook, { drills }: Registry): boolean {
   return method.some(
@@ -26,4 +27,17 @@ export function refuseRepeatedChange(
       say`playbook "${found.name}" makes a change that stays, and ${repeater} would repeat it`,
       say`run that playbook once, with: firedrill run`,
     );
+}
+
+/**
+ * How often to run if the user didn't say. A comparison needs several runs, but a saved plan was
+ * made for one. Throws GUARD_REFUSED if that would repeat a change.
+ */
+export function defaultRepeat(
+  { playbooks, registry }: { readonly playbooks: readonly Playbook[]; readonly registry: Registry },
+  { isCompared, hasPlan }: { readonly isCompared: boolean; readonly hasPlan: boolean },
+): number {
+  if (!isCompared || hasPlan) return 1;
+  refuseRepeatedChange(playbooks, registry, "--compare");
+  return COMPARED_RUNS;
 }

@@ -1,7 +1,9 @@
 // The command `firedrill run`: run playbooks and write a report of each.
+
 import type { Io } from "../../app/io.ts";
 import type { SavedPlan } from "../../app/plan/plan-file.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
+import { defaultRepeat } from "../../app/playbooks/runs-once.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { loadApproval } from "../../app/run/approval.ts";
 import { runsExit, worstExit } from "../../app/run/exit-code.ts";
@@ -88,7 +90,7 @@ export const help: CommandHelp = extendHelp({
       flag: "repeat",
       value: "N",
       description: "run each playbook N times on the same target; prints min, median and max",
-      default: "1",
+      default: "1, or 5 with --compare",
     },
     {
       flag: "retry",
@@ -142,8 +144,8 @@ export const help: CommandHelp = extendHelp({
     },
     { line: "firedrill run --repeat 5 --seed 7 etcd/leader-crash", what: "five measured runs" },
     {
-      line: "firedrill run --repeat 5 --compare s3://drills/shop etcd/leader-crash",
-      what: "fail if they are worse than those of the main branch",
+      line: "firedrill run --compare s3://drills/shop etcd/leader-crash",
+      what: "fail if five runs are worse than those of the main branch",
     },
     { line: "firedrill run --plan plan.json", what: "exactly what was planned" },
     { line: "firedrill run --plan exercise.json --step", what: "an exercise, drill by drill" },
@@ -154,7 +156,7 @@ export const help: CommandHelp = extendHelp({
     [2, "a bad playbook, chart or command line"],
     [
       3,
-      "inconclusive: an effect was not proved or not measured, the baseline is unreadable, the deployment failed, or the report did not reach its bucket",
+      "inconclusive: an effect was not proved or not measured, the baseline is unreadable, too few runs were compared, the deployment failed, or the report did not reach its bucket",
     ],
     [4, "something is left broken; takes precedence over all other codes"],
     [5, "refused or stopped by a guard"],
@@ -212,8 +214,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     );
   const playbooks = await loadPlaybooks(io, read, registry, setFlags(options), json);
   if (playbooks === null) return EXIT.usage;
-  const repeat = numberFlag(options, "repeat", 1, 1000) ?? 1;
   const judges = await prepareJudges(io, options);
+  const repeat =
+    numberFlag(options, "repeat", 1, 1000) ??
+    defaultRepeat(
+      { playbooks, registry },
+      { isCompared: judges.length > 0, hasPlan: approved !== null },
+    );
   const reportsDir = resolveReportsDir(io, options.text("reports"));
   const display = displayFlags(options, await languageFor(io, help, options));
   await using watcher = await openWatcher(io, options, display.language);

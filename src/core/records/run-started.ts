@@ -21,6 +21,8 @@ export interface RunStarted {
     readonly controls: readonly string[];
     readonly file: string;
     readonly sha256: string;
+    /** See `Playbook`. Absent in the runs of 0.7.0 and earlier. */
+    readonly specDigest?: string;
   };
   readonly parameters: Readonly<Record<string, Json>>;
   /**

@@ -1,5 +1,6 @@
 // The regression gate: finds each drill's baseline, and compares the new runs with it.
 
+import { COMPARED_RUNS } from "../../../app/baseline-runs.ts";
 import type { Io } from "../../../app/io.ts";
 import { errorDetails, FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
@@ -14,6 +15,7 @@ import {
   isOfBranch,
 } from "../report/baseline.ts";
 import {
+  type ComparedObjective,
   type Comparison,
   compareDrills,
   DEFAULT_RULES,
@@ -21,6 +23,7 @@ import {
   type GateRules,
 } from "../report/comparison.ts";
 import type { GateRun } from "../report/gate-run.ts";
+import { toBadness } from "../report/judge.ts";
 import { parseMinChange } from "../report/min-change.ts";
 import { checkPlace, openStoredRuns, readAll, type StoredRun } from "./stored-runs.ts";
 
@@ -38,7 +41,6 @@ export interface GateOptions {
 
 export interface GateResult {
   readonly comparison: Comparison;
-  /** A baseline that doesn't exist yet is no error, but one that can't be read is inconclusive. */
   readonly exitCode: number;
 }
 
@@ -83,13 +85,29 @@ export async function compareWithBaseline(
         ? withoutBaseline(say`there is no folder "${gate.place}"`)
         : await findBaselines(drills, others, gate);
     const comparison = compare(found, stored.problems);
-    return { comparison, exitCode: comparison.verdict === "worse" ? EXIT.failed : EXIT.passed };
+    const isUnreadable = others?.length === 0 && stored.problems.length > 0;
+    return { comparison, exitCode: isUnreadable ? EXIT.inconclusive : chooseExitCode(comparison) };
   } catch (error) {
     io.interrupted.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
     const found = withoutBaseline(say`the baseline could not be read`);
     return { comparison: compare(found, [errorDetails(error)]), exitCode: EXIT.inconclusive };
   }
+}
+
+/** A baseline that is missing or too short only warns, because no pull request can cure that. */
+function chooseExitCode({ verdict, objectives }: Comparison): number {
+  if (verdict === "worse") return EXIT.failed;
+  return objectives.length === 0 || objectives.some(lacksNewRuns) ? EXIT.inconclusive : EXIT.passed;
+}
+
+/** If both sides are short, the default number of new runs is enough: the baseline has to grow. */
+function lacksNewRuns({ needs, kind, runs, baseline, outdated }: ComparedObjective): boolean {
+  const measured = toBadness(kind, runs).length;
+  if (needs === null || needs.runs <= measured) return false;
+  return (
+    measured < COMPARED_RUNS || needs.baseline <= toBadness(kind, baseline.slice(outdated)).length
+  );
 }
 
 /** After a playbook has changed, no stored run fits, and a bucket may hold thousands. */

@@ -40,9 +40,12 @@ export async function gateRuns(
   ]);
   // An upgrade can't be repeated, so it would turn every verdict into "too few runs".
   const repeatable = done.filter(({ isOnce }) => isOnce !== true);
-  const runs = (repeatable.length > 0 ? repeatable : done).flatMap(({ record }) =>
-    record === null ? [] : [toGateRun(record)],
-  );
+  if (repeatable.length === 0)
+    emit(io, {
+      type: "warning",
+      text: say`an upgrade runs only once, so it cannot be compared: add another drill, or leave out --compare`,
+    });
+  const runs = repeatable.flatMap(({ record }) => (record === null ? [] : [toGateRun(record)]));
   const result = await compareWithBaseline(io, runs, gate);
   try {
     return { ...result, page: await saveComparison(result.comparison, output) };

@@ -12,7 +12,7 @@ export const COMPARE_OPTION: OptionHelp = {
   flag: "compare",
   value: "REPORTS",
   description:
-    "exit 1 if the runs are worse than those of the main branch in this folder or bucket; use it with --repeat 5, and see docs/guides/slower-recovery.md",
+    "exit 1 if the runs are worse than those of the main branch in this folder or bucket, and 3 if they are too few; see docs/guides/slower-recovery.md",
 };
 
 export const GATE_OPTIONS: readonly OptionHelp[] = [

@@ -25,8 +25,15 @@ export function isOfBranch(source: Source | null, branch: Branch): boolean {
 
 /** Runs with the same key are repetitions of one drill. */
 export function drillKey(run: GateRun): string {
-  const { playbook, playbookDigest, parameters, target, machine } = run;
-  return stableStringify({ playbook, playbookDigest, parameters, target, machine });
+  const {
+    playbook,
+    playbookDigest,
+    specDigest = playbookDigest,
+    parameters,
+    target,
+    machine,
+  } = run;
+  return stableStringify({ playbook, specDigest, parameters, target, machine });
 }
 
 /** The first reason why `stored` is not a run of the same drill as `run`; null if it is one. */
@@ -34,7 +41,8 @@ export function findDifference(run: GateRun, stored: GateRun): Difference | null
   const names = [...new Set([run, stored].flatMap(({ parameters }) => Object.keys(parameters)))];
   const changed = names.filter((name) => run.parameters[name] !== stored.parameters[name]);
   if (stored.playbook !== run.playbook) return { distance: Infinity, text: "" };
-  if (stored.playbookDigest !== run.playbookDigest)
+  const hasSameSpec = run.specDigest !== undefined && stored.specDigest === run.specDigest;
+  if (!hasSameSpec && stored.playbookDigest !== run.playbookDigest)
     return { distance: 1000, text: say`another version of the playbook` };
   if (changed.length > 0) {
     const pairs = changed.map((name) => `${name}=${stored.parameters[name] ?? ""}`);

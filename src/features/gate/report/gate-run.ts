@@ -33,6 +33,8 @@ export interface GateRun {
   readonly playbook: string;
   readonly displayName: string;
   readonly playbookDigest: string;
+  /** The digest of its parsed `spec`. Older runs have only that of the text. */
+  readonly specDigest?: string | undefined;
   /** Without the names and digests that differ from run to run. */
   readonly parameters: Readonly<Record<string, string>>;
   /** "kind" for any disposable kind cluster, else "TYPE:NAME". */
@@ -81,6 +83,7 @@ export function toGateRun(record: RunRecord): GateRun {
     playbook: run.playbook.name,
     displayName: displayName(run.playbook),
     playbookDigest: run.playbook.sha256,
+    specDigest: run.playbook.specDigest,
     parameters: Object.fromEntries(
       parameters.map(([name, value]) => [
         name,

@@ -90,13 +90,50 @@ test("a regression is red in the terminal, the job's summary, its output and the
   });
 });
 
-test("too few runs are green, but loud, and say how many it takes", async () => {
+test("too few runs are inconclusive, and say how many it takes", async () => {
   store("main", USUAL.slice(0, 2), MAIN);
   store("new", DOUBLED.slice(0, 1), PULL);
   const { code, text } = await gate(undefined, { GITHUB_STEP_SUMMARY: join(dir, "summary") });
-  expect(code).toBe(0);
+  expect(code).toBe(3);
   expect(text).toMatch(/at least 4 measured runs and 4 in the baseline.*Use --repeat 4.*::warning/);
   expect(text).not.toMatch(/no change/i);
+});
+
+test.each([
+  [5, 1, 3],
+  [5, 2, 3],
+  [1, 5, 0],
+  [2, 5, 0],
+])(
+  "a baseline of %i runs and %i new ones are too few, and exit with %i",
+  async (old, now, code) => {
+    store("main", USUAL.slice(0, old), MAIN);
+    store("new", DOUBLED.slice(0, now), PULL);
+    expect(await gateJson()).toMatchObject({ code, verdict: "too-few-runs" });
+  },
+);
+
+test("a drill without a baseline doesn't excuse another's too few runs", async () => {
+  store("main", USUAL, MAIN);
+  store("new", DOUBLED.slice(0, 1), PULL);
+  store("new", DOUBLED, PULL, { playbook: { name: "other" } });
+  expect(await gateJson()).toMatchObject({ code: 3, verdict: "not-compared" });
+});
+
+test("a baseline whose runs are all damaged is inconclusive", async () => {
+  for (const run of store("main", USUAL, MAIN)) writeFileSync(join(run, "run.json"), "{");
+  store("new", DOUBLED, PULL);
+  expect((await gate()).code).toBe(3);
+});
+
+test.each([
+  [{ sha256: "1", specDigest: "a" }, "worse"],
+  [{ sha256: "2" }, "worse"],
+  [{ sha256: "1", specDigest: "b" }, "not-compared"],
+])("runs match by the parsed playbook, and older ones by its text: %j", async (old, verdict) => {
+  store("main", USUAL, MAIN, { playbook: old });
+  store("new", DOUBLED, PULL, { playbook: { sha256: "2", specDigest: "a" } });
+  expect(await gateJson()).toMatchObject({ verdict });
 });
 
 test.each<readonly [string, Source | undefined, Started]>([

@@ -123,7 +123,7 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
       throwAway relayed host os arch cpus pid startTime bootId operator seed repeat index
       monoAnchorMs ledgerHead canaryNamespace namespaces podNamespaces namespace site stops
       maxDurationMs stopWhen downForMs apiVersion source isPullRequest`,
-    masked: "sha256 subject fingerprint approvedPlan unwatched branch commit base",
+    masked: "sha256 specDigest subject fingerprint approvedPlan unwatched branch commit base",
     inner: {
       parameters: SETTINGS,
       exercise: { kept: "id drill", masked: "content rules" },
