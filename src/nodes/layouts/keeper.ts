@@ -28,6 +28,8 @@ export interface Keeper extends Component {
   readonly controlPlaneOnly: boolean;
   /** The systemd unit whose journal has its output. Absent for a static pod. */
   readonly logUnit?: string;
+  /** The manifest of an RKE2 pod, which has a digest of the files that it started with. */
+  readonly hashedManifest?: string;
   /** Requirements for stopping and starting it. */
   readonly needs: readonly NeedCheck[];
   /** Extra requirements for stopping or freezing it. */

@@ -279,7 +279,11 @@ test("a server is not stopped if a shared key is newer than its last start", asy
   age("cred/passwd", 300);
   age("tls/etcd/peer-ca.key", 300);
   expect(await check()).toMatchObject([
-    { ok: false, found: expect.stringMatching(/cred\/passwd and \S+peer-ca.key changed/) },
+    {
+      ok: false,
+      found: expect.stringMatching(/modification time of \S+passwd and \S+peer-ca.key/),
+      cure: expect.stringContaining("touch -c -r"),
+    },
   ]);
 });
 

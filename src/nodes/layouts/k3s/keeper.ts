@@ -58,7 +58,11 @@ export function serviceKeeper(flavour: Flavour, machine: NodeMachine, role: Role
   return {
     machine,
     role,
-    ...(!outlives && { logUnit: unit }),
+    ...(outlives
+      ? {
+          hashedManifest: `${flavour.dataDir}/agent/pod-manifests/${role === "etcd" ? role : `kube-${role}`}.yaml`,
+        }
+      : { logUnit: unit }),
     controlPlaneOnly: role !== "etcd" && role !== "kubelet",
     needs: [needsPrograms(machine, ["systemctl"], say`stop and start ${flavour.title}`)],
     ...(role === "kubelet" && { faultNeeds: [needsAgent(flavour, machine)] }),

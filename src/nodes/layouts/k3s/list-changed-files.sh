@@ -1,4 +1,4 @@
-# Prints the files that a server reads when it starts, and that changed after its last start.
+# Prints the files that a server reads when it starts, and whose time is after its last start.
 # $1: its folder `server`, where each start writes the token last; $2: its unit; $3: its usual config file.
 # shellcheck shell=sh
 

@@ -3,11 +3,11 @@
 
 import type { NeedCheck } from "../../../operations/need-checks.ts";
 import { readScript } from "../../../system/read-script.ts";
-import { joinNames } from "../../../text/lists.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { queryNode } from "../../access/run-script.ts";
 import { FLAG_FUNCTIONS } from "../flags.ts";
+import { describeNewer } from "../newer-files.ts";
 import type { Flavour } from "./flavour.ts";
 
 const LIST_CHANGED = FLAG_FUNCTIONS + readScript(import.meta.url, "list-changed-files.sh");
@@ -26,13 +26,8 @@ export function needsUnchangedFiles(flavour: Flavour, machine: NodeMachine): Nee
     find: async (signal) => {
       const args = [folder, serverUnit, `/etc/rancher/${program}/config.yaml`];
       const { stdout } = await queryNode(machine, LIST_CHANGED, args, {}, signal);
-      const changed = stdout.split("\n").filter((line) => line !== "");
-      if (changed.length === 0) return { ok: true, found: "found" };
-      return {
-        ok: false,
-        found: say`${joinNames(changed)} changed after its last start, so it may not start again`,
-        advice: say`check the change, and restart the server yourself. If a file has its old content, give it an old time: touch -r ${folder}/token FILE`,
-      };
+      const newer = stdout.split("\n").filter((line) => line !== "");
+      return describeNewer(newer, title, ["-r", `${folder}/token`]);
     },
   };
 }

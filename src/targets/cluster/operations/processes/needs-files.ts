@@ -4,6 +4,7 @@
 import { queryNode } from "../../../../nodes/access/run-script.ts";
 import { FLAG_FUNCTIONS } from "../../../../nodes/layouts/flags.ts";
 import type { Keeper } from "../../../../nodes/layouts/keeper.ts";
+import { describeNewer } from "../../../../nodes/layouts/newer-files.ts";
 import { type Component, filterByRole } from "../../../../nodes/layouts/processes.ts";
 import type { NeedCheck } from "../../../../operations/need-checks.ts";
 import { readScript } from "../../../../system/read-script.ts";
@@ -19,10 +20,10 @@ const PRINT_CHANGED = FLAG_FUNCTIONS + readScript(import.meta.url, "changed-file
  * on without them, or with their old content, but no undo could start it like that again.
  */
 export function needsStartFiles(
-  component: Component & Pick<Keeper, "logUnit">,
+  component: Component & Pick<Keeper, "logUnit" | "hashedManifest">,
   context: Pick<ClusterContext, "scan">,
 ): NeedCheck {
-  const { machine, role, logUnit = "" } = component;
+  const { machine, role, logUnit = "", hashedManifest = "" } = component;
   return {
     on: machine.name,
     what: say`the files that ${role}'s flags name`,
@@ -31,7 +32,7 @@ export function needsStartFiles(
       const newest = filterByRole(component, await context.scan(machine, signal)).at(-1);
       if (newest === undefined) return { ok: true, found: say`none` };
       const listFiles = async (script: string): Promise<readonly string[]> => {
-        const args = [String(newest.pid), logUnit];
+        const args = [String(newest.pid), logUnit, hashedManifest];
         const { stdout } = await queryNode(machine, script, args, {}, signal);
         return stdout.split("\n").filter((line) => line !== "");
       };
@@ -45,13 +46,15 @@ export function needsStartFiles(
           found: say`missing ${joinNames(missing)}`,
           advice: say`add the missing files, or correct the flags`,
         };
-      if (changed.length > 0)
+      const pick = (word: string): readonly string[] =>
+        changed.flatMap((line) => (line.startsWith(`${word} `) ? line.slice(word.length + 1) : []));
+      if (pick("differs").length > 0)
         return {
           ok: false,
-          found: say`${joinNames(changed)} changed after its last start, so it may not start again`,
+          found: say`the content of ${joinNames(pick("differs"))} changed after its last start, so it may not start again`,
           advice: say`check the change, and restart ${role} yourself`,
         };
-      return { ok: true, found: "found" };
+      return describeNewer(pick("newer"), role, ["-d", `@${pick("old")[0] ?? 0}`]);
     },
   };
 }
