@@ -3,6 +3,7 @@
 
 import { errorReason, FiredrillError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
+import type { Registry } from "../core/playbook.ts";
 import { recordReason } from "../core/records/recorded.ts";
 import type { Claim, Claimant } from "../core/target/precautions.ts";
 import type { Target } from "../core/target/target.ts";
@@ -60,11 +61,12 @@ export async function takeOver(
 /** Checks for cluster conditions that make a plan unsafe. */
 export async function checkPrecautions(
   { precautions }: Pick<Target, "precautions">,
+  registry: Registry,
   plan: Plan,
   view: ClusterView,
   signal: AbortSignal,
 ): Promise<readonly GuardFinding[]> {
   return precautions === undefined
     ? []
-    : checkCircumstances(plan, view, await precautions.findings(signal));
+    : checkCircumstances(plan, view, await precautions.findings(signal), registry);
 }

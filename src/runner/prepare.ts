@@ -187,7 +187,8 @@ export async function prepareRun(
     ...(await guardEachCluster(
       options,
       view,
-      (part, seen) => checkPrecautions(part.target, sitePlan(plan, part.site), seen, signal),
+      (part, seen) =>
+        checkPrecautions(part.target, registry, sitePlan(plan, part.site), seen, signal),
       signal,
     )),
   ]);

@@ -41,6 +41,8 @@ export interface Circumstances {
   readonly clocks: readonly ClockOffset[];
   /** Rollouts and upgrades in progress, one phrase each. */
   readonly underWay: readonly Text[];
+  /** Rollouts that make no progress, one phrase each. They refuse no run. */
+  readonly stuck?: readonly Text[];
   readonly healers: readonly Healer[];
   /** Checks that could not be made, with the reason, one phrase each. */
   readonly notAsked: readonly Text[];

@@ -3,7 +3,14 @@ import { withValues } from "../../../test/support/message-values.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import type { Circumstances, Healer } from "../../core/target/precautions.ts";
 import type { ClusterView, MemberView } from "../../core/target/view.ts";
-import { checkCircumstances } from "./precaution-guards.ts";
+import { apiOverload } from "../../drills/api-overload/index.ts";
+import { etcdLeaderMove } from "../../drills/etcd-leader-move/index.ts";
+import { nodeDrain } from "../../drills/node-drain/index.ts";
+import { checkCircumstances as checkWith } from "./precaution-guards.ts";
+
+const drills = [nodeDrain, apiOverload, etcdLeaderMove];
+const checkCircumstances = (planned: Plan, on: ClusterView, found: Circumstances) =>
+  checkWith(planned, on, found, { drills });
 
 const quiet: Circumstances = { clocks: [], underWay: [], healers: [], notAsked: [] };
 const member = (name: string, over: Partial<MemberView> = {}): MemberView => ({
@@ -222,4 +229,58 @@ test("what could not be asked is reported", () => {
     ok: true,
     detail: "the clock of w-1",
   });
+});
+
+const withMachines = (...members: readonly MemberView[]): ClusterView => ({
+  ...view(...members),
+  machines: ["m1", "m2", "w-1", "w-2"].map((name) => ({
+    name,
+    controlPlane: name.startsWith("m"),
+    power: "running",
+    boot: "1",
+    address: null,
+    cuts: [],
+  })),
+});
+const drilling = (drill: string, node: string): Plan =>
+  plan(step("fault", 0, { drill, nodesDown: [node] }));
+
+test.each<[string, string, Partial<MemberView>, boolean]>([
+  ["node-drain", "w-1", { answers: false }, true],
+  ["node-drain", "w-1", { alarms: ["NOSPACE"] }, false],
+  ["node-drain", "m1", { answers: false }, false],
+  ["api-overload", "w-1", { answers: false }, false],
+  ["etcd-leader-move", "w-1", { learner: true }, false],
+])("%s of %s names a member with %j, and may run: %s", (drill, node, over, ok) => {
+  const on = withMachines(member("m1"), member("m2", over));
+  expect(checkCircumstances(drilling(drill, node), on, quiet)[0]).toMatchObject({
+    ok,
+    detail: expect.stringContaining("m2"),
+  });
+});
+
+test.each([
+  ["w-2", true],
+  ["w-1", false],
+  ["m2", false],
+])("a drain of w-1 names the wrong clock of %s, and may run: %s", (node, ok) => {
+  const clocks = ["m1", node].map((each) => ({
+    node: each,
+    offsetMs: each === node ? 600_000 : 0,
+    withinMs: 3,
+  }));
+  const findings = checkCircumstances(drilling("node-drain", "w-1"), withMachines(), {
+    ...quiet,
+    clocks,
+  });
+  expect(findings[0]).toMatchObject({
+    guard: "clocks",
+    ok,
+    detail: expect.stringContaining(`clock of ${node}`),
+  });
+});
+
+test("a stuck rollout is named, and refuses nothing", () => {
+  const [finding] = checkCircumstances(plan(), view(), { ...quiet, stuck: ["x is stuck"] });
+  expect(finding).toMatchObject({ ok: true, detail: "x is stuck" });
 });

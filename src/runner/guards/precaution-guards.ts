@@ -2,10 +2,12 @@
 // one pass.
 
 import { strayText } from "../../core/etcd/voters.ts";
-import type { Plan } from "../../core/plan.ts";
+import type { Plan, PlannedStep } from "../../core/plan.ts";
+import type { Registry } from "../../core/playbook.ts";
 import { joinClauses, recordReason } from "../../core/records/recorded.ts";
 import { THIS_MACHINE } from "../../core/target/need.ts";
 import type { Circumstances, ClockOffset, Unread } from "../../core/target/precautions.ts";
+import type { Capability } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { wrapReason } from "../../text/advised.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -26,15 +28,31 @@ const MAX_CLOCK_SKEW_MS = 60_000;
 const BEHIND_ENTRIES = 5000;
 /** Maximum number of list items named in a message. */
 const MAX_NAMED = 5;
+/** A drill that needs no more than these acts on workloads and nodes, and not on etcd itself. */
+const NODE_CAPABILITIES: readonly Capability[] = [
+  "kube",
+  "kubelet",
+  "container",
+  "nodeNetwork",
+  "nodePower",
+  "nodeReboot",
+];
 
 export function checkCircumstances(
   plan: Plan,
   view: ClusterView,
   found: Circumstances,
+  registry: Pick<Registry, "drills">,
 ): readonly GuardFinding[] {
+  const hit = plan.steps.flatMap(listHit);
+  const workers = listWorkers(view);
+  const isSpared = (step: PlannedStep): boolean => sparesEtcd(step, view, registry);
   return [
-    ...checkMembers(view),
-    ...checkClocks(found.clocks),
+    ...checkMembers(view, plan.steps.length > 0 && plan.steps.every(isSpared)),
+    ...checkClocks(
+      found.clocks,
+      workers.filter((name) => !hit.includes(name)),
+    ),
     checkChanges(found),
     ...(found.isConfined === true ? [] : [checkRepairs(plan, found)]),
     // A machine whose clock can't be read is down, which other guards judge.
@@ -46,7 +64,40 @@ export function checkCircumstances(
   ];
 }
 
-function checkChanges({ underWay, unread }: Circumstances): GuardFinding {
+/** The machines that run no part of the control plane. */
+function listWorkers({ machines = [], members }: ClusterView): readonly string[] {
+  return machines
+    .filter(
+      ({ name, controlPlane }) =>
+        !controlPlane && !members.some((member) => (member.machine ?? member.name) === name),
+    )
+    .map(({ name }) => name);
+}
+
+function listHit({ victims, nodesDown = [], nodesSilent = [] }: PlannedStep): readonly string[] {
+  return [...victims, ...nodesDown, ...nodesSilent];
+}
+
+/** Whether a step needs no more of etcd than its quorum, which another guard checks. */
+function sparesEtcd(
+  step: PlannedStep,
+  view: ClusterView,
+  { drills }: Pick<Registry, "drills">,
+): boolean {
+  if (step.kind !== "drill") return step.kind !== "runbook";
+  const drill = drills.find(({ id }) => id === step.drill);
+  const workers = listWorkers(view);
+  const planes = [...view.members, ...(view.machines ?? [])].filter(
+    ({ name }) => !workers.includes(name),
+  );
+  return (
+    (drill?.blastRadius === "none" || drill?.blastRadius === "minority") &&
+    drill.needs.every((need) => NODE_CAPABILITIES.includes(need)) &&
+    !planes.some(({ name }) => listHit(step).includes(name))
+  );
+}
+
+function checkChanges({ underWay, stuck = [], unread }: Circumstances): GuardFinding {
   const guard = "changes under way";
   if (underWay.length > 0)
     return {
@@ -61,7 +112,10 @@ function checkChanges({ underWay, unread }: Circumstances): GuardFinding {
   return {
     guard,
     ok: true,
-    ...recordReason("detail", say`nothing is being rolled out or upgraded`),
+    ...recordReason(
+      "detail",
+      stuck.length === 0 ? say`nothing is being rolled out or upgraded` : joinFirstFew(stuck),
+    ),
   };
 }
 
@@ -86,8 +140,14 @@ function judgeUnread(guard: string, { why, isForbidden }: Unread, seen?: Message
   };
 }
 
-/** Checks that every member responds, votes, has no alarm and has caught up. */
-function checkMembers({ members, strays = [] }: ClusterView): readonly GuardFinding[] {
+/**
+ * Checks that every member responds, votes, has no alarm and has caught up. If the drill spares
+ * etcd, only an alarm refuses it, because that blocks writes.
+ */
+function checkMembers(
+  { members, strays = [] }: ClusterView,
+  isSpared: boolean,
+): readonly GuardFinding[] {
   if (members.length === 0) return [];
   const newest = Math.max(...members.map(({ raftIndex }) => raftIndex ?? 0));
   const troubles = members.flatMap(
@@ -104,14 +164,27 @@ function checkMembers({ members, strays = [] }: ClusterView): readonly GuardFind
   );
   troubles.push(...strays.filter(({ answers }) => !answers).map(strayText));
   const ok = troubles.length === 0;
+  if (!ok && isSpared && members.every(({ alarms }) => alarms.length === 0))
+    return [nameOnly("etcd members", troubles)];
   const seen = ok
     ? say`${members.length} etcd members are healthy and in sync, with no alarms`
     : { what: joinFirstFew(troubles), advice: say`repair etcd before you drill it` };
   return [{ guard: "etcd members", ok, ...recordReason("detail", seen) }];
 }
 
-/** Includes the runner's clock, since its times appear in the report. */
-function checkClocks(clocks: readonly ClockOffset[]): readonly GuardFinding[] {
+function nameOnly(guard: string, troubles: readonly Text[]): GuardFinding {
+  const detail = say`${joinFirstFew(troubles)}, but this drill doesn't rely on that`;
+  return { guard, ok: true, ...recordReason("detail", detail) };
+}
+
+/**
+ * Includes the runner's clock, since its times appear in the report. The clocks of `bystanders`
+ * refuse no run.
+ */
+function checkClocks(
+  clocks: readonly ClockOffset[],
+  bystanders: readonly string[],
+): readonly GuardFinding[] {
   if (clocks.length === 0) return [];
   const all = [{ node: THIS_MACHINE, offsetMs: 0, withinMs: 0 }, ...clocks].toSorted(
     (a, b) => a.offsetMs - b.offsetMs,
@@ -124,6 +197,8 @@ function checkClocks(clocks: readonly ClockOffset[]): readonly GuardFinding[] {
     offsetMs > middle
       ? say`the clock of ${node === THIS_MACHINE ? say`this machine` : node} is ${formatDuration(Math.abs(offsetMs - middle))} ahead`
       : say`the clock of ${node === THIS_MACHINE ? say`this machine` : node} is ${formatDuration(Math.abs(offsetMs - middle))} behind`;
+  if (wrong.length > 0 && wrong.every(({ node }) => bystanders.includes(node)))
+    return [nameOnly("clocks", wrong.map(describe))];
   const measured = clocks
     .map(
       ({ node, offsetMs, withinMs }) =>

@@ -107,7 +107,8 @@ export async function previewRun(
     ...(await guardEachCluster(
       request,
       view,
-      (part, seen) => checkPrecautions(part.target, sitePlan(plan, part.site), seen, signal),
+      (part, seen) =>
+        checkPrecautions(part.target, registry, sitePlan(plan, part.site), seen, signal),
       signal,
     )),
     ...(await guardEachSite(paced, withCanaries(target, playbook.canaries, facts), (part) =>

@@ -25,11 +25,11 @@ test("a clock is compared at the round trip's midpoint, to the second if date la
   expect(await measureClockOffset(node, signal)).toBeNull();
 });
 
-function cluster() {
+function cluster(creationTimestamp = new Date().toISOString()) {
   const kube = fakeKube();
   const put = (resource: KubeResource, name: string, spec: object, status: object): void =>
     void kube.put(resource, {
-      metadata: { name, namespace: "shop", generation: 2 },
+      metadata: { name, namespace: "shop", generation: 2, creationTimestamp },
       spec,
       status: { observedGeneration: 2, ...status },
     } as never);
@@ -85,7 +85,7 @@ test("mixed control plane versions count as an upgrade, but lagging workers do n
   node("cp-2", "v1.33.0", plane);
   const { underWay } = await readCircumstances({ machines: [], kube }, signal);
   expect(underWay.map((change) => messageText(change))).toEqual([
-    reports("upgraded", "cp-1", "v1.34.0", "cp-2", "v1.33.0"),
+    reports("different versions", "cp-1", "v1.34.0", "cp-2", "v1.33.0"),
   ]);
 });
 
@@ -139,4 +139,34 @@ test("an overloaded API is not mistaken for a cluster without healers", async ()
   expect(
     (await readCircumstances({ machines: [], kube }, signal, 0)).unread?.healers?.isForbidden,
   ).toBe(false);
+});
+
+const waiting = (reason: string) => ({
+  containerStatuses: [{ ready: false, restartCount: 0, state: { waiting: { reason } } }],
+});
+
+test.each([
+  ["just started", 1, {}, {}, false],
+  ["is replacing a crashing one", 1, {}, waiting("CrashLoopBackOff"), false],
+  ["crashes", 1, waiting("CrashLoopBackOff"), {}, true],
+  ["has no image", 1, waiting("ImagePullBackOff"), {}, true],
+  ["started long ago", 11, {}, {}, true],
+])("a rollout whose newest pod %s", async (_what, minutes, newest, oldest, isStuck) => {
+  const { kube, put } = cluster("2020-01-01T00:00:00Z");
+  const ago = (count: number) => new Date(Date.now() - count * 60_000).toISOString();
+  const spec = { replicas: 2, selector: { matchLabels: { app: "a" } } };
+  put("deployments", "web", spec, { replicas: 3, updatedReplicas: 1 });
+  put("daemonsets", "net", spec, { desiredNumberScheduled: 3, updatedNumberScheduled: 2 });
+  put("statefulsets", "db", spec, { currentRevision: "a", updateRevision: "b" });
+  for (const [name, app, age, status] of [
+    ["new", "a", minutes, newest],
+    ["old", "a", 99, oldest],
+    ["other", "b", 0, {}],
+  ] as const)
+    kube.put("pods", {
+      metadata: { name, namespace: "shop", labels: { app }, creationTimestamp: ago(age) },
+      status,
+    } as never);
+  const { underWay, stuck } = await readCircumstances({ machines: [], kube }, signal);
+  expect([underWay.length, stuck?.length]).toEqual(isStuck ? [0, 3] : [3, 0]);
 });

@@ -9,11 +9,9 @@ import { confineKube } from "../../../core/kube/confine.ts";
 import { CONTROL_PLANE_LABEL } from "../../../core/kube/node-roles.ts";
 import {
   type DaemonSet,
-  findCondition,
   type KubeObject,
   type KubeResource,
   type Node,
-  objectName,
   type Workload,
 } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
@@ -34,6 +32,7 @@ import type { ClusterContext } from "../context.ts";
 import { claimCluster } from "./claim.ts";
 import { claimByKey } from "./claim-key.ts";
 import { measureClockOffset } from "./clocks.ts";
+import { findRollouts } from "./rollouts.ts";
 
 const MAX_TRIES = 3;
 const RETRY_PAUSE_MS = 2000;
@@ -133,7 +132,7 @@ async function readApi(
   kube: KubeClient,
   pauseMs: number,
   signal: AbortSignal,
-): Promise<Pick<Circumstances, "underWay" | "healers" | "unread">> {
+): Promise<Pick<Circumstances, "underWay" | "stuck" | "healers" | "unread">> {
   const list = <T extends KubeObject>(resource: KubeResource): Promise<Read<readonly T[]>> =>
     tryToRead(
       async () => (await kube.list<T>(resource, { cached: true }, signal)).items,
@@ -155,8 +154,15 @@ async function readApi(
       signal,
     ),
   ]);
-  const rollout = (kind: string, objects: readonly KubeObject[] = []): Circumstances["underWay"] =>
-    objects.map((object) => say`${kind} ${objectName(object)} is being rolled out`);
+  const { moving, stuck } = await findRollouts(
+    kube,
+    {
+      deployments: deployments.value,
+      daemonSets: daemonSets.value,
+      statefulSets: statefulSets.value,
+    },
+    signal,
+  );
   const failures = [deployments, daemonSets, statefulSets, nodes].flatMap(
     ({ unread }) => unread ?? [],
   );
@@ -166,12 +172,8 @@ async function readApi(
     healers.unread ??
     [deployments, daemonSets, nodes].find(({ unread }) => unread?.isForbidden === true)?.unread;
   return {
-    underWay: [
-      ...detectUpgrade(nodes.value ?? []),
-      ...rollout("Deployment", deployments.value?.filter(isDeploying)),
-      ...rollout("DaemonSet", daemonSets.value?.filter(isReplacingPods)),
-      ...rollout("StatefulSet", statefulSets.value?.filter(isUpdating)),
-    ],
+    underWay: [...detectUpgrade(nodes.value ?? []), ...moving],
+    stuck,
     healers: healers.value ?? [],
     unread: {
       ...(unreadChanges && { underWay: unreadChanges }),
@@ -187,47 +189,6 @@ function failWhenOverloaded(kube: KubeClient): RawKube {
   return { raw: (...call) => rawOrThrow(kube, ...call) };
 }
 
-/** A deployment past its progress deadline doesn't count, since it could stay stuck for weeks. */
-function isDeploying(deployment: Workload): boolean {
-  const { spec, status } = deployment;
-  if (
-    isEmpty(deployment) ||
-    spec?.paused === true ||
-    findCondition(deployment, "Progressing")?.reason === "ProgressDeadlineExceeded"
-  )
-    return false;
-  return (
-    isUnobserved(deployment) ||
-    (status?.updatedReplicas ?? 0) < (spec?.replicas ?? 1) ||
-    (status?.replicas ?? 0) > (status?.updatedReplicas ?? 0)
-  );
-}
-
-function isReplacingPods(set: DaemonSet): boolean {
-  const { updatedNumberScheduled = 0, desiredNumberScheduled = 0 } = set.status ?? {};
-  return (
-    set.spec?.updateStrategy?.type !== "OnDelete" &&
-    (isUnobserved(set) || updatedNumberScheduled < desiredNumberScheduled)
-  );
-}
-
-/** With a partition some replicas stay old on purpose. */
-function isUpdating(set: Workload): boolean {
-  const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
-  if (isEmpty(set) || type === "OnDelete" || (rollingUpdate?.partition ?? 0) > 0) return false;
-  const { currentRevision, updateRevision } = set.status ?? {};
-  return isUnobserved(set) || currentRevision !== updateRevision;
-}
-
-function isEmpty({ spec, status }: Workload): boolean {
-  return spec?.replicas === 0 && (status?.replicas ?? 0) === 0;
-}
-
-/** Whether its controller has yet to observe the current generation. */
-function isUnobserved({ metadata, status }: Workload | DaemonSet): boolean {
-  return (status?.observedGeneration ?? 0) < (metadata.generation ?? 0);
-}
-
 /** Only the control plane counts, because workers may lag for months. */
 function detectUpgrade(nodes: readonly Node[]): Circumstances["underWay"] {
   const versions = new Map<string, string[]>();
@@ -240,5 +201,7 @@ function detectUpgrade(nodes: readonly Node[]): Circumstances["underWay"] {
     ([version, on]) => say`${on.join(", ")} at ${version}{@version}`,
   );
   if (first === undefined || others.length === 0) return [];
-  return [say`the control plane is being upgraded: ${joinClauses(first, ...others)}`];
+  return [
+    say`the control plane's kubelets have different versions, as during an upgrade: ${joinClauses(first, ...others)}`,
+  ];
 }
