@@ -4,7 +4,6 @@ import { otherNames } from "../../util/metrics/names.ts";
 import { histogramQuantile, mergeBuckets } from "../../util/metrics/quantile.ts";
 import { parseSelector, type Selector, selectSamples } from "../../util/metrics/selector.ts";
 import { metricValue, PROCESS_START, type Sample, type Scrape } from "../../util/metrics/text.ts";
-import type { Unchecked } from "./rule.ts";
 
 /** Two scrapes of one process. */
 export interface ScrapePair {
@@ -17,7 +16,7 @@ export interface ScrapePair {
 export interface Component {
   readonly processes: readonly ScrapePair[];
   /** Processes that could not be scraped, e.g. "m3: HTTP 500". */
-  readonly unread: readonly Unchecked[];
+  readonly unread: readonly { readonly unchecked: string; readonly isUnread: boolean }[];
 }
 
 /** A p99 of fewer observations is meaningless. */
