@@ -29,14 +29,14 @@ const BEHIND_ENTRIES = 5000;
 /** Maximum number of list items named in a message. */
 const MAX_NAMED = 5;
 /** A drill that needs no more than these acts on workloads and nodes, and not on etcd itself. */
-const NODE_CAPABILITIES: readonly Capability[] = [
+const NODE_CAPABILITIES: ReadonlySet<Capability> = new Set([
   "kube",
   "kubelet",
   "container",
   "nodeNetwork",
   "nodePower",
   "nodeReboot",
-];
+]);
 
 export function checkCircumstances(
   plan: Plan,
@@ -44,14 +44,14 @@ export function checkCircumstances(
   found: Circumstances,
   registry: Pick<Registry, "drills">,
 ): readonly GuardFinding[] {
-  const hit = plan.steps.flatMap(listHit);
+  const hit = new Set(plan.steps.flatMap(listHit));
   const workers = listWorkers(view);
   const isSpared = (step: PlannedStep): boolean => sparesEtcd(step, view, registry);
   return [
     ...checkMembers(view, plan.steps.length > 0 && plan.steps.every(isSpared)),
     ...checkClocks(
       found.clocks,
-      workers.filter((name) => !hit.includes(name)),
+      workers.filter((name) => !hit.has(name)),
     ),
     checkChanges(found),
     ...(found.isConfined === true ? [] : [checkRepairs(plan, found)]),
@@ -92,7 +92,7 @@ function sparesEtcd(
   );
   return (
     (drill?.blastRadius === "none" || drill?.blastRadius === "minority") &&
-    drill.needs.every((need) => NODE_CAPABILITIES.includes(need)) &&
+    drill.needs.every((need) => NODE_CAPABILITIES.has(need)) &&
     !planes.some(({ name }) => listHit(step).includes(name))
   );
 }

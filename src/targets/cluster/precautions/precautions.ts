@@ -7,12 +7,12 @@ import type { RawKube } from "../../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { confineKube } from "../../../core/kube/confine.ts";
 import { CONTROL_PLANE_LABEL } from "../../../core/kube/node-roles.ts";
-import {
-  type DaemonSet,
-  type KubeObject,
-  type KubeResource,
-  type Node,
-  type Workload,
+import type {
+  DaemonSet,
+  KubeObject,
+  KubeResource,
+  Node,
+  Workload,
 } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
 import { rawOrThrow } from "../../../core/patient-kube.ts";

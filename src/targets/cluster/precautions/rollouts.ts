@@ -1,6 +1,7 @@
 // Finds unfinished rollouts, and tells those that are moving from those that are stuck. A stuck one
 // may stay so for weeks, and changes nothing during a drill.
 
+import { getObjects } from "../../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import {
   CRASH_LIMITS,
@@ -65,8 +66,8 @@ async function hasStopped(
   signal: AbortSignal,
 ): Promise<boolean> {
   if (isUnobserved(object)) return false;
-  if (findCondition(object as Workload, "Progressing")?.reason === "ProgressDeadlineExceeded")
-    return true;
+  const conditions = getObjects(object, "status", "conditions");
+  if (conditions.some(({ reason }) => reason === "ProgressDeadlineExceeded")) return true;
   const { namespace = "", creationTimestamp } = object.metadata;
   const list = await orUnknown(kube.list<Pod>("pods", { namespace, cached: true }, signal));
   if (list === null) return false;
