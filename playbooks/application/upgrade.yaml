@@ -51,7 +51,7 @@ spec:
   canaries:
     tolerations: [{ key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }]
   steadyState:
-    - { nodes-ready: {}, within: 2m }
+    - { nodes-ready: { asBefore: true }, within: 2m }
     - { workloads-available: {}, within: 2m }
   baseline: 1s
   method:

@@ -16,7 +16,7 @@ spec:
     backup: { type: string, default: "cnpg://default/db", description: "cnpg://NAMESPACE/CLUSTER." }
     query: { type: string, default: "", description: SQL that must succeed in the copy. }
     prints: { type: string, default: "", description: "What it must answer. Empty: anything." }
-    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series." }
+    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series, else eight days." }
     ignore: { type: string, default: "", description: "What may be missing or empty, as the report names it, separated by commas." }
     within: { type: duration, default: 15m, description: Longest until everything is back. }
   sentinel: false

@@ -17,7 +17,7 @@ spec:
     user: { type: string, default: postgres, description: The superuser in the backup. }
     query: { type: string, default: "", description: SQL that must succeed in the copy. }
     prints: { type: string, default: "", description: "What it must answer. Empty: anything." }
-    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series." }
+    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series, else eight days." }
     ignore: { type: string, default: "", description: "What may be missing or empty, as the report names it, separated by commas." }
     fetch: { type: string, default: "", description: "A shell command that writes the backup $1 to standard output." }
     against: { type: string, default: "", description: "The live original, as psql takes it, without a password." }

@@ -20,7 +20,7 @@ spec:
     image: { type: string, default: "docker.io/library/busybox:1.37", description: What idle pods run. }
     velero: { type: string, default: velero, description: Velero's namespace. }
     storageClass: { type: string, default: "", description: "For the copy's claims. Empty: their own class, or the default one." }
-    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series." }
+    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series, else eight days." }
     ignore: { type: string, default: "", description: "What may be missing or empty, as the report names it, separated by commas." }
     within: { type: duration, default: 15m, description: Longest until everything is back. }
   sentinel: false

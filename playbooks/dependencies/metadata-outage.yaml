@@ -43,7 +43,7 @@ spec:
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
   steadyState:
-    - { workloads-available: { namespace: "${{ parameters.namespace }}" }, within: 60s }
+    - { workloads-available: { namespace: "${{ parameters.namespace }}", asBefore: true }, within: 60s }
   method:
     - name: Cut off the metadata service
       drill: dependency-outage
@@ -58,4 +58,4 @@ spec:
     recoveredFor: 4s
     expect:
       # A restart means that a crash or a liveness probe made the outage worse.
-      - { pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true } }
+      - { pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true, asBefore: true } }

@@ -46,8 +46,8 @@ spec:
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
   steadyState:
-    - { nodes-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards: { maxDuration: 25m }
   method:
     - name: Cut off the registry
@@ -63,7 +63,7 @@ spec:
       hold: ${{ parameters.hold }}
     - name: Evicted pods start without the registry
       check:
-        - { workloads-available: {}, within: "${{ parameters.startWithin }}" }
+        - { workloads-available: { asBefore: true }, within: "${{ parameters.startWithin }}" }
     - name: Uncordon the node
       undo: Drain a node
     - name: Restore access to the registry

@@ -42,7 +42,7 @@ spec:
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
   steadyState:
-    - { workloads-available: {}, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   method:
     - name: Cut off the upstream resolvers
       drill: dependency-outage
@@ -57,4 +57,4 @@ spec:
     recoveredFor: 4s
     expect:
       # A restart means that a crash or a liveness probe made the outage worse.
-      - { pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true } }
+      - { pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true, asBefore: true } }

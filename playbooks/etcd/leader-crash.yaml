@@ -15,7 +15,7 @@ spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
     hold: { type: hold, default: auto, description: How long the fault stays in. }
-    rto: { type: duration, default: 5s, description: The limit of writes-back. }
+    rto: { type: duration, default: 5s, find: rto.election, description: The limit of writes-back. }
   objectives:
     - id: writes-back
       rto: ${{ parameters.rto }}

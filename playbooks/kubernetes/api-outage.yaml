@@ -62,6 +62,6 @@ spec:
   after:
     recoveredFor: 5s
     expect:
-      - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true }
+      - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true, asBefore: true }
         within: 30s
       - { watch-fresh: {}, within: 20s }

@@ -16,7 +16,7 @@ spec:
   parameters:
     server: { type: string, default: one, description: "one, minority, or an API server's name." }
     hold: { type: hold, default: auto, description: How long it stays down. }
-    rto: { type: duration, default: 3s, find: rto.measurable, description: Longest interruption that passes. }
+    rto: { type: duration, default: 8s, find: rto.measurable, description: Longest interruption that passes. }
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
@@ -25,7 +25,7 @@ spec:
     - id: reads-through-the-front
       rto: ${{ parameters.rto }}
       probes: [api-read]
-      source: "The load balancer's health-check window: two failed checks a second apart, each given a second"
+      source: "HAProxy's defaults take a dead server out after three checks, 2 s apart; a client needs 2 s more to give up and dial again"
     - id: writes-through-the-front
       rto: ${{ parameters.rto }}
       probes: [api-write]

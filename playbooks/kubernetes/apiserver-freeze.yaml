@@ -14,14 +14,14 @@ spec:
   requires: { kubernetes: { apiServers: ">=2" } }
   parameters:
     hold: { type: hold, default: auto, description: How long it hangs. }
-    rto: { type: duration, default: 5s, description: The limit of service-through-the-front. }
+    rto: { type: duration, default: 14s, description: The limit of service-through-the-front. }
     clientPaths: { type: boolean, default: true, description: "Whether pods check their tokens, Service routes and DNS." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: service-through-the-front
       rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
-      source: "The load balancer's health-check window, and a second for a client to give up on its connection"
+      source: "HAProxy's defaults take a hung server out after three checks that each take 2 s, 2 s apart; a client needs 2 s more to give up and dial again"
     - id: redundancy-back
       rto: 2m
       of: redundancyRestored
@@ -41,7 +41,7 @@ spec:
       drill: apiserver-pause
       with: { server: one }
       hold: ${{ parameters.hold }}
-      minHold: 10s
+      minHold: 16s
   after:
     expect:
       - { watch-fresh: {}, within: 20s }

@@ -47,7 +47,7 @@ spec:
     - { etcd-members: { healthy: all }, within: 30s }
     - { etcd-consistent: {}, within: 30s }
     - { api-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -61,4 +61,4 @@ spec:
     expect:
       - { lease-held: {}, within: 60s }
       - { watch-fresh: {}, within: 20s }
-      - { workloads-available: {}, within: 60s }
+      - { workloads-available: { asBefore: true }, within: 60s }

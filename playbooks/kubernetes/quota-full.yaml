@@ -40,7 +40,7 @@ spec:
     - { etcd-members: { healthy: all }, within: 30s }
     - { etcd-consistent: {}, within: 30s }
     - { api-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards: { stopWhen: [{ probe: api-write, downFor: 2m }] }
   method:
     - name: Fill etcd to its quota
@@ -50,4 +50,4 @@ spec:
   after:
     expect:
       - { lease-held: {}, within: 60s }
-      - { workloads-available: {}, within: 60s }
+      - { workloads-available: { asBefore: true }, within: 60s }

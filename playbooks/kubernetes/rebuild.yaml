@@ -14,7 +14,7 @@ spec:
   environments: [disposable, staging, production]
   parameters:
     backup: { type: string, default: /var/backups/etcd, description: "The backup: a file, a folder whose newest snapshot is taken, s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH." }
-    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series." }
+    maxAge: { type: string, default: "", description: "An older backup fails, e.g. 2d. Empty: twice the usual interval for the newest of a series, else eight days." }
     ignore: { type: string, default: "", description: "What may be missing or empty, as the report names it, separated by commas." }
     fetch: { type: string, default: "", description: "A shell command that writes the backup $1 to standard output." }
     kit: { type: string, default: /var/backups/kit.tar.gz, description: "The keys and files that you keep beside the snapshot; see firedrill kit." }

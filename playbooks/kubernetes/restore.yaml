@@ -60,14 +60,13 @@ spec:
   clientPaths:
     enabled: ${{ parameters.clientPaths }}
     image: ${{ parameters.probeImage }}
-  # Nodes and workloads must be healthy beforehand, or the final checks would blame the restore for them.
   steadyState:
     - { etcd-healthy: {}, within: 30s }
     - { etcd-members: { healthy: all }, within: 30s }
     - { etcd-consistent: {}, within: 30s }
     - { api-ready: {}, within: 60s }
-    - { nodes-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards:
     allowQuorumLoss: true
     allowDataLoss: true
@@ -94,5 +93,5 @@ spec:
   after:
     expect:
       - { watch-fresh: {}, within: 20s }
-      - { nodes-ready: {}, within: 60s }
-      - { workloads-available: {}, within: 60s }
+      - { nodes-ready: { asBefore: true }, within: 60s }
+      - { workloads-available: { asBefore: true }, within: 60s }

@@ -57,7 +57,7 @@ spec:
     - { etcd-healthy: {}, within: 30s }
     - { api-ready: {}, within: 30s }
     - { lease-held: {}, within: 30s }
-    - { nodes-ready: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
   guards:
     maxUnavailableMembers: 1
     maxDuration: 20m
@@ -78,4 +78,4 @@ spec:
     expect:
       - { etcd-healthy: {}, within: 60s }
       - { api-ready: {}, within: 60s }
-      - { nodes-ready: {}, within: 2m }
+      - { nodes-ready: { asBefore: true }, within: 2m }

@@ -33,8 +33,8 @@ spec:
     - { etcd-healthy: {}, within: 30s }
     - { api-ready: {}, within: 30s }
     - { lease-held: {}, within: 30s }
-    - { nodes-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Take a snapshot

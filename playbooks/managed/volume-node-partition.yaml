@@ -28,7 +28,7 @@ spec:
     volume: { type: volume-ledger, image: "${{ parameters.image }}", every: 1s, deadline: 3s }
     customers: false
   steadyState:
-    - { nodes-ready: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
   guards: { maxDuration: 20m, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Cut off the volume's node

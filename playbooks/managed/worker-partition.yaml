@@ -43,8 +43,8 @@ spec:
       namespace: ${{ parameters.watch }}
       image: ${{ parameters.probeImage }}
   steadyState:
-    - { nodes-ready: {}, within: 60s }
-    - { workloads-available: { namespace: "${{ parameters.watch }}" }, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
+    - { workloads-available: { namespace: "${{ parameters.watch }}", asBefore: true }, within: 60s }
   guards: { maxDuration: 20m, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Cut off a worker
@@ -54,6 +54,6 @@ spec:
       maxDuration: "${{ parameters.undoAfter }}"
     - name: Deployments recover on other nodes
       check:
-        - workloads-available: { namespace: "${{ parameters.watch }}", kinds: [deployments] }
+        - workloads-available: { namespace: "${{ parameters.watch }}", kinds: [deployments], asBefore: true }
           within: "${{ parameters.moveWithin }}"
   after: { recoveredFor: 4s }

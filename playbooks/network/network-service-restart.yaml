@@ -27,8 +27,8 @@ spec:
     customers: false
   steadyState:
     - { api-ready: {}, within: 30s }
-    - { nodes-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Restart the network service
@@ -39,5 +39,5 @@ spec:
     recoveredFor: 4s
     recoverWithin: 5m
     expect:
-      - { nodes-ready: {}, within: 2m }
-      - { workloads-available: {}, within: 2m }
+      - { nodes-ready: { asBefore: true }, within: 2m }
+      - { workloads-available: { asBefore: true }, within: 2m }

@@ -45,4 +45,4 @@ spec:
     soak: 5s
     expect:
       - { etcd-healthy: {}, within: 60s }
-      - { workloads-available: {}, within: 3m }
+      - { workloads-available: { asBefore: true }, within: 3m }

@@ -40,8 +40,8 @@ spec:
       image: ${{ parameters.probeImage }}
   steadyState:
     - { api-ready: {}, within: 30s }
-    - { nodes-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Stop the node's service
@@ -57,5 +57,5 @@ spec:
     recoveredFor: 4s
     soak: 10s
     expect:
-      - { nodes-ready: {}, within: 2m }
-      - { workloads-available: {}, within: 2m }
+      - { nodes-ready: { asBefore: true }, within: 2m }
+      - { workloads-available: { asBefore: true }, within: 2m }

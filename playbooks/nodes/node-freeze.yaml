@@ -60,6 +60,6 @@ spec:
       maxDuration: ${{ parameters.undoAfter }}
     - name: Its pods run elsewhere
       check:
-        - workloads-available: { namespace: "${{ parameters.namespace }}" }
+        - workloads-available: { namespace: "${{ parameters.namespace }}", asBefore: true }
           within: 7m # by default, pods stay on a lost node for 5 minutes
   after: { recoveredFor: 4s }

@@ -33,7 +33,7 @@ spec:
     volume: { type: volume-ledger, storageClass: "${{ parameters.storageClass }}", image: "${{ parameters.image }}", every: 500ms, deadline: 2s }
   steadyState:
     - { api-ready: {}, within: 30s }
-    - { nodes-ready: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
   guards: { maxDuration: 25m, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Switch the node off
@@ -50,5 +50,5 @@ spec:
     # The old pod would write again now, if anybody let it.
     soak: 15s
     expect:
-      - { nodes-ready: {}, within: 2m }
+      - { nodes-ready: { asBefore: true }, within: 2m }
       - { volume-intact: {}, within: 2m }

@@ -37,8 +37,8 @@ spec:
     - { etcd-healthy: {}, within: 10s }
     - { api-ready: {}, within: 10s }
     - { lease-held: {}, within: 10s }
-    - { nodes-ready: {}, within: 10s }
-    - { workloads-available: {}, within: 30s }
+    - { nodes-ready: { asBefore: true }, within: 10s }
+    - { workloads-available: { asBefore: true }, within: 30s }
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Freeze the machine of the etcd leader
@@ -51,5 +51,5 @@ spec:
     recoveredFor: 4s
     expect:
       - { etcd-healthy: {}, within: 60s }
-      - { nodes-ready: {}, within: 2m }
-      - { workloads-available: {}, within: 2m }
+      - { nodes-ready: { asBefore: true }, within: 2m }
+      - { workloads-available: { asBefore: true }, within: 2m }

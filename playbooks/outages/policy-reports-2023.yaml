@@ -42,7 +42,7 @@ spec:
     - { etcd-members: { healthy: all }, within: 30s }
     - { etcd-consistent: {}, within: 30s }
     - { api-ready: {}, within: 60s }
-    - { nodes-ready: {}, within: 60s }
+    - { nodes-ready: { asBefore: true }, within: 60s }
   guards: { stopWhen: [{ probe: api-write, downFor: 5m }] }
   method:
     - name: Fill etcd to its quota
@@ -52,4 +52,4 @@ spec:
   after:
     expect:
       - { lease-held: {}, within: 60s }
-      - { nodes-ready: {}, within: 60s }
+      - { nodes-ready: { asBefore: true }, within: 60s }

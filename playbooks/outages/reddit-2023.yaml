@@ -38,6 +38,6 @@ spec:
       minHold: 60s
     - name: No pod of the system is gone
       check:
-        - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true }
+        - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true, asBefore: true }
           within: 10s
   after: { recoveredFor: 4s }

@@ -49,8 +49,8 @@ spec:
     - { etcd-healthy: {}, within: 10s }
     - { api-ready: {}, within: 10s }
     - { lease-held: {}, within: 10s }
-    - { nodes-ready: {}, within: 10s }
-    - { workloads-available: {}, within: 30s }
+    - { nodes-ready: { asBefore: true }, within: 10s }
+    - { workloads-available: { asBefore: true }, within: 30s }
   guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Take a snapshot
@@ -61,5 +61,5 @@ spec:
   after:
     recoveredFor: 4s
     expect:
-      - { workloads-available: {}, within: 2m }
-      - { nodes-ready: {}, within: 10s }
+      - { workloads-available: { asBefore: true }, within: 2m }
+      - { nodes-ready: { asBefore: true }, within: 10s }

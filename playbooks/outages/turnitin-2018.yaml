@@ -61,6 +61,6 @@ spec:
         - { events: { reason: NodeNotReady, involvedKind: Node, atLeast: 1 }, within: 60s }
     - name: Its pods are replaced on other nodes
       check:
-        - workloads-available: { namespace: "${{ parameters.namespace }}", kinds: [deployments] }
+        - workloads-available: { namespace: "${{ parameters.namespace }}", kinds: [deployments], asBefore: true }
           within: 6m
   after: { recoveredFor: 4s, recoverWithin: 6m }

@@ -45,7 +45,7 @@ spec:
     - { etcd-members: { healthy: all }, within: 30s }
     - { etcd-consistent: {}, within: 30s }
     - { api-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Take its manifest away
@@ -58,4 +58,4 @@ spec:
     recoverWithin: 3m
     expect:
       - { watch-fresh: {}, within: 30s }
-      - { workloads-available: {}, within: 60s }
+      - { workloads-available: { asBefore: true }, within: 60s }

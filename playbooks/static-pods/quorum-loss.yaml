@@ -58,7 +58,7 @@ spec:
     - { etcd-members: { healthy: all }, within: 30s }
     - { etcd-consistent: {}, within: 30s }
     - { api-ready: {}, within: 60s }
-    - { workloads-available: {}, within: 60s }
+    - { workloads-available: { asBefore: true }, within: 60s }
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -73,4 +73,4 @@ spec:
     recoverWithin: 3m
     expect:
       - { watch-fresh: {}, within: 30s }
-      - { workloads-available: {}, within: 60s }
+      - { workloads-available: { asBefore: true }, within: 60s }

@@ -24,9 +24,9 @@ spec:
     rto: { type: duration, default: 10s, description: How long requests to a Service may fail. }
   objectives:
     - id: never-unavailable
-      availability: 99%
+      availability: 95%
       probes: [api-read]
-      source: "A drain is no outage of the control plane"
+      source: "A drain is no outage of the control plane. 95 % allows one slow read among the twenty or more of a short drain"
     - id: redundancy-back
       rto: 5m
       of: redundancyRestored
@@ -38,7 +38,7 @@ spec:
       source: "A drain is planned, so a Service with a spare replica and a budget fails no request. Replace with your own"
     - { id: others-back, rto: 1m, probes: [api-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, every: 100ms, deadline: 1s }
+    api-read: { type: api-read, every: 100ms, deadline: 2s }
     workloads: { type: workload-ready, every: 500ms, deadline: 2s }
     customers:
       type: service
@@ -58,10 +58,10 @@ spec:
       hold: ${{ parameters.hold }}
     - name: The workloads are elsewhere
       check:
-        - { workloads-available: {}, within: 60s }
+        - { workloads-available: { asBefore: true }, within: 60s }
         - { drain-complete: { from: Drain the node } }
-        - { pdb-respected: { ifAny: true } }
+        - { pdb-respected: { ifAny: true, asBefore: true } }
   after:
     expect:
-      - { nodes-ready: { unschedulable: false }, within: 30s }
-      - { pdb-respected: { ifAny: true } }
+      - { nodes-ready: { unschedulable: false, asBefore: true }, within: 30s }
+      - { pdb-respected: { ifAny: true, asBefore: true } }

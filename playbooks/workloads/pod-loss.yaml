@@ -45,4 +45,4 @@ spec:
       hold: 2s
     - name: It is replaced
       check:
-        - { workloads-available: { namespace: "${{ parameters.namespace }}" }, within: 60s }
+        - { workloads-available: { namespace: "${{ parameters.namespace }}", asBefore: true }, within: 60s }

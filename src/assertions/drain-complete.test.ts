@@ -30,7 +30,7 @@ test.each([
 test.each([
   ["Failed", "True", "BackoffLimitExceeded", false],
   ["FailureTarget", "True", "PodFailurePolicy", false],
-  ["Failed", "True", "DeadlineExceeded", true],
+  ["Failed", "True", "DeadlineExceeded", false],
   ["Failed", "False", "", true],
   ["Complete", "True", "", true],
 ])("an evicted Job with %s=%s (%s) passes: %s", async (type, status, reason, ok) => {
@@ -38,26 +38,24 @@ test.each([
   const metadata = { namespace: "shop", name: "billing" };
   kube.put("jobs", { metadata, status: { conditions: [{ type, status, reason }] } } as KubeObject);
   const found = await check(kube, [], ["shop/billing"]);
-  expect([found.ok, "notChecked" in found]).toEqual([ok, reason === "DeadlineExceeded"]);
+  expect([found.ok, found.unclear === true]).toEqual([ok, reason === "DeadlineExceeded"]);
 });
 
-test("a Job that can't be read is named, and a step that is no drain gives no verdict", async () => {
-  expect((await check(fakeKube(), [], ["shop/billing"])).observed).toContain(
-    "shop/billing could not be checked",
-  );
+test("a Job that is gone, and a step that is no drain, give no verdict", async () => {
+  expect(await check(fakeKube(), [], ["shop/billing"])).toMatchObject({
+    unclear: true,
+    observed: expect.stringContaining("shop/billing is gone"),
+  });
   expect(await runCheck(fakeKube(), "drain-complete", { from: "Wait" })).toMatchObject({
     ok: false,
     unclear: true,
   });
 });
 
-test("a pod that came back is not checked if Services can't be listed", async () => {
+test("a pod that came back doesn't pass if Services can't be listed", async () => {
   const kube = fakeKube();
   kube.put("pods", pod("shop", "web-0", { app: "web" }, "StatefulSet", "web", "w-1"));
   const list: typeof kube.list = (resource, ...rest) =>
     resource === "services" ? Promise.reject(new Error("forbidden")) : kube.list(resource, ...rest);
-  expect(await check({ ...kube, list }, ["shop/web"])).toMatchObject({
-    ok: true,
-    notChecked: [{ kind: "workload", names: ["shop/web"] }],
-  });
+  await expect(check({ ...kube, list }, ["shop/web"])).rejects.toThrow("forbidden");
 });

@@ -13,7 +13,6 @@ import { recordField, recordReason } from "../core/records/recorded.ts";
 import type { Advised } from "../text/advised.ts";
 import { joinNames, joinTexts } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
-import { orUnknown } from "../util/attempt.ts";
 import { withKube } from "./kube-read.ts";
 
 /** The part of a drain's output that names what it evicted. Owners are "namespace/name". */
@@ -28,8 +27,8 @@ type Drain = z.output<typeof drainOutput>;
 interface Seen {
   readonly problems: readonly Advised[];
   readonly remarks: readonly Text[];
-  /** The workloads for which it can't tell. */
-  readonly unknown: readonly string[];
+  /** The remarks name something that it can't tell. */
+  readonly isUnclear: boolean;
 }
 
 /** Asserts that a drain's pods stayed away from their node, and that it ended no Job. */
@@ -37,7 +36,7 @@ export const drainComplete = defineAssertion({
   id: "drain-complete",
   title: "The drained work moved",
   summary:
-    "Checks what an earlier drain evicted. Fails if a Job failed after its pod was evicted, or if a pod behind one of your Services was replaced on the drained node itself. Other pods that came back are only named. A Job that is gone, can't be read or passed its deadline counts as not checked, and so does a pod that came back if Services can't be listed. A single failed index of a Job that goes on is not noticed.",
+    "Checks what an earlier drain evicted. Fails if a Job failed after its pod was evicted, or if a pod behind one of your Services was replaced on the drained node itself. Other pods that came back are only named. If such a Job is gone or has passed its deadline, the check has no verdict. A single failed index of a Job that goes on is not noticed.",
   needs: ["kube"],
   params: z.strictObject({
     from: z
@@ -74,10 +73,9 @@ export const drainComplete = defineAssertion({
       ]);
       const problems = seen.flatMap((each) => each.problems);
       const remarks = seen.flatMap((each) => each.remarks);
-      const names = seen.flatMap((each) => each.unknown);
-      const left = names.length > 0 && { notChecked: [{ kind: "workload", names } as const] };
+      const unclear = seen.some(({ isUnclear }) => isUnclear);
       if (problems.length === 0)
-        return { ok: true, ...left, ...recordField("observed", joinTexts(remarks, ";")) };
+        return { ok: !unclear, unclear, ...recordField("observed", joinTexts(remarks, ";")) };
       const join = (part: keyof Advised): Text =>
         joinTexts(
           problems.map((each) => each[part]),
@@ -85,7 +83,6 @@ export const drainComplete = defineAssertion({
         );
       return {
         ok: false,
-        ...left,
         ...recordReason("observed", { what: join("what"), advice: join("advice") }),
       };
     }),
@@ -95,7 +92,7 @@ async function checkJobs(kube: KubeClient, { jobs }: Drain, signal: AbortSignal)
   const [failed, unread]: [string[], string[]] = [[], []];
   for (const job of jobs) {
     const [namespace = "", name = ""] = job.split("/");
-    const found = await orUnknown(kube.get<Job>("jobs", name, { namespace }, signal));
+    const found = await kube.get<Job>("jobs", name, { namespace }, signal);
     const failure = found && findJobFailure(found);
     // The eviction cost the Job time, but its deadline might have passed anyway.
     if (found === null || failure?.reason === "DeadlineExceeded") unread.push(job);
@@ -111,8 +108,13 @@ async function checkJobs(kube: KubeClient, { jobs }: Drain, signal: AbortSignal)
               advice: say`run the Job again, with a higher backoffLimit or a podFailurePolicy that ignores DisruptionTarget`,
             },
           ],
-    remarks: unread.length === 0 ? [] : [say`Job ${joinNames(unread)} could not be checked`],
-    unknown: unread,
+    remarks:
+      unread.length === 0
+        ? []
+        : [
+            say`Job ${joinNames(unread)} is gone or has passed its deadline, so the effect of its eviction is unknown`,
+          ],
+    isUnclear: unread.length > 0,
   };
 }
 
@@ -133,16 +135,16 @@ async function checkReturns(
     (pod) => owners.includes(podOwnerName(pod)) && !isBeingDeleted(pod) && !hasPodFinished(pod),
   );
   if (back.length === 0)
-    return { problems: [], remarks: [say`no evicted pod is back on ${node}`], unknown: [] };
-  const services = await orUnknown(kube.list<Service>("services", {}, signal));
+    return { problems: [], remarks: [say`no evicted pod is back on ${node}`], isUnclear: false };
+  const services = await kube.list<Service>("services", {}, signal);
   const own = back.filter(({ metadata }) => !isSystemNamespace(metadata.namespace));
-  const serving = own.filter((pod) => services?.items.some((service) => selects(service, pod)));
+  const serving = own.filter((pod) => services.items.some((service) => selects(service, pod)));
   const names = joinNames(listOwners(serving.length > 0 ? serving : back));
   const what = say`new pods of ${names} started on ${node} again, where its maintenance would take them down`;
   const advice = say`remove the nodeName of ${names}, or the toleration that covers node.kubernetes.io/unschedulable`;
   return serving.length > 0
-    ? { problems: [{ what, advice }], remarks: [], unknown: [] }
-    : { problems: [], remarks: [what], unknown: services === null ? listOwners(own) : [] };
+    ? { problems: [{ what, advice }], remarks: [], isUnclear: false }
+    : { problems: [], remarks: [what], isUnclear: false };
 }
 
 function listOwners(pods: readonly Pod[]): readonly string[] {

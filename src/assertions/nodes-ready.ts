@@ -2,6 +2,7 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { isNodeReady } from "../core/kube/node-status.ts";
 import { findCondition, type Node } from "../core/kube/objects.ts";
+import { asBeforeField, findAlreadyDown } from "../core/kube/state-before.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { abbreviateList } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
@@ -13,22 +14,30 @@ export const nodesReady = defineAssertion({
   summary:
     "Counts the nodes whose Ready condition is True. Lists the others with their taints and the time of their last change.",
   needs: ["kube"],
+  onlyReads: true,
   params: z.strictObject({
     atLeast: z
       .union([z.literal("all"), z.int().min(1)])
       .default("all")
       .describe("Minimum number of ready nodes."),
     unschedulable: z.boolean().default(true).describe("Count cordoned nodes too."),
+    asBefore: asBeforeField,
   }),
   permissions: () => [{ verbs: ["list"], on: "nodes", purpose: say`see whether nodes are ready` }],
-  check: (context, { atLeast, unschedulable }) =>
+  check: (context, { atLeast, unschedulable, asBefore }) =>
     withKube(context, async (kube) => {
       const { items } = await kube.list<Node>("nodes", {}, context.signal);
       if (items.length === 0)
         return { ok: false, ...recordField("observed", say`the cluster has no nodes`) };
-      const problems = items.flatMap((node) => describeNodeProblem(node, unschedulable) ?? []);
-      const ready = items.length - problems.length;
-      const needed = atLeast === "all" ? items.length : atLeast;
+      const alreadyDown = asBefore === true ? context.before?.alreadyDown : undefined;
+      const isAsBefore = (node: Node): boolean => {
+        const was = findAlreadyDown(alreadyDown, "nodes", node.metadata.name);
+        return was !== undefined && Number(isNodeReady(node)) >= was.had;
+      };
+      const lacking = items.filter((node) => describeNodeProblem(node, unschedulable) !== null);
+      const problems = lacking.flatMap((node) => describeNodeProblem(node, unschedulable) ?? []);
+      const ready = items.length - lacking.length;
+      const needed = atLeast === "all" ? items.length - lacking.filter(isAsBefore).length : atLeast;
       const counts = describeCounts(ready, items.length, unschedulable);
       const what: Message =
         ready >= needed || atLeast === "all" ? counts : say`${counts}, ${needed} needed`;

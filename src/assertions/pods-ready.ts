@@ -1,10 +1,12 @@
 import { z } from "zod";
-import { defineAssertion, readRemembered } from "../core/assertion.ts";
+import { type CheckContext, defineAssertion, readRemembered } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { isBeingDeleted } from "../core/kube/deletion.ts";
 import { findCondition, objectName, type Pod } from "../core/kube/objects.ts";
-import { hasPodSucceeded, isPodHealthy } from "../core/kube/pod-status.ts";
+import { ownerKind } from "../core/kube/pod-owner.ts";
+import { hasPodFailed, hasPodSucceeded, isPodHealthy } from "../core/kube/pod-status.ts";
 import { isFiredrillObject } from "../core/kube/run-namespace.ts";
+import { asBeforeField } from "../core/kube/state-before.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { placeText } from "../core/target/obstacles.ts";
 import { abbreviateList, joinTexts } from "../text/lists.ts";
@@ -21,6 +23,7 @@ export const podsReady = defineAssertion({
   summary:
     "Checks that every selected pod is Ready. Completed pods, terminating pods and Firedrill's own are ignored. Fails if no pod matches.",
   needs: ["kube"],
+  onlyReads: true,
   params: z.strictObject({
     namespace: z.string().min(1).optional().describe("Only in this namespace."),
     selector: z
@@ -37,21 +40,23 @@ export const podsReady = defineAssertion({
       .boolean()
       .default(false)
       .describe("Require that no pod was replaced and no container restarted since the run began."),
+    asBefore: asBeforeField,
   }),
   permissions: ({ namespace }) => [
     { verbs: ["list"], on: "pods", namespace, purpose: say`see whether pods are ready` },
   ],
   obstacle: async (kube, params, signal) =>
-    (await selectPods(kube, params, signal)).length > 0
+    (await selectPods(kube, params, { signal })).length > 0
       ? null
       : {
           what: say`there are no pods ${placeText(params)}`,
           advice: say`point this check at pods that exist`,
         },
-  remember: async ({ target, signal }, params): Promise<Json> => {
+  remember: async (context, params): Promise<Json> => {
+    const { target } = context;
     if (!params.unchanged || target.kube === null) return null;
     return Object.fromEntries(
-      (await selectPods(target.kube, params, signal)).map((pod) => [
+      (await selectPods(target.kube, params, context)).map((pod) => [
         objectName(pod),
         podIdentity(pod),
       ]),
@@ -60,7 +65,7 @@ export const podsReady = defineAssertion({
   check: (context, params) =>
     withKube(context, async (kube) => {
       const { namespace, selector, atLeast } = params;
-      const picked = await selectPods(kube, params, context.signal);
+      const picked = await selectPods(kube, params, context);
       const staying = picked.filter((pod) => !isBeingDeleted(pod));
       const where = placeText({ namespace, selector });
       if (staying.length === 0)
@@ -98,15 +103,26 @@ async function selectPods(
   {
     namespace,
     selector,
-  }: { readonly namespace?: string | undefined; readonly selector?: string | undefined },
-  signal: AbortSignal,
+    asBefore,
+  }: {
+    readonly namespace?: string | undefined;
+    readonly selector?: string | undefined;
+    readonly asBefore?: boolean | undefined;
+  },
+  { signal, before }: Pick<CheckContext, "signal" | "before">,
 ): Promise<readonly Pod[]> {
   const query = {
     ...(namespace === undefined ? {} : { namespace }),
     ...(selector === undefined ? {} : { labelSelector: selector }),
   };
   const { items } = await kube.list<Pod>("pods", query, signal);
-  return items.filter((pod) => !isFiredrillObject(pod) && !hasPodSucceeded(pod));
+  const pods = items.filter((pod) => !isFiredrillObject(pod) && !hasPodSucceeded(pod));
+  if (asBefore !== true) return pods;
+  const broken = new Set(before?.brokenPods.map((metadata) => objectName({ metadata })));
+  // Jobs come and go, and a failed pod stays listed after it was replaced.
+  return pods.filter(
+    (pod) => !broken.has(objectName(pod)) && !hasPodFailed(pod) && ownerKind(pod) !== "Job",
+  );
 }
 
 /** A different UID means a different pod; a higher count means a container restarted. */

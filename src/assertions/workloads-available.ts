@@ -8,6 +8,7 @@ import { objectName, type Pod, type Workload } from "../core/kube/objects.ts";
 import { isPodHealthy } from "../core/kube/pod-status.ts";
 import { readClues } from "../core/kube/read-clues.ts";
 import { findCause } from "../core/kube/shortage-cause.ts";
+import { asBeforeField, capByBefore, findAlreadyDown } from "../core/kube/state-before.ts";
 import { kubeErrorStatus } from "../core/kube/status.ts";
 import {
   capByReadyPods,
@@ -20,6 +21,7 @@ import {
   type WorkloadQuery,
   type WorkloadStatus,
 } from "../core/kube/workload-status.ts";
+import type { AlreadyDown } from "../core/records/down.ts";
 import { joinClauses, recordField } from "../core/records/recorded.ts";
 import { missingWorkloads, placeText } from "../core/target/obstacles.ts";
 import { abbreviateList } from "../text/lists.ts";
@@ -36,6 +38,7 @@ const MAX_EXPLAINED = 3;
 interface NamedStatus extends WorkloadStatus {
   readonly name: string;
   readonly object: Workload;
+  readonly wasShort: boolean;
 }
 
 /** Asserts that workloads have their desired number of available pods. */
@@ -45,6 +48,7 @@ export const workloadsAvailable = defineAssertion({
   summary:
     "Checks that every selected Deployment, StatefulSet and DaemonSet has its desired number of available pods, and that its controller has observed the latest spec. Firedrill's own workloads are ignored. Fails if none matches.",
   needs: ["kube"],
+  onlyReads: true,
   params: z.strictObject({
     namespace: z.string().min(1).optional().describe("Only in this namespace."),
     name: z.string().min(1).optional().describe("Only workloads with this name."),
@@ -53,6 +57,7 @@ export const workloadsAvailable = defineAssertion({
       .min(1)
       .default([...WORKLOAD_KINDS])
       .describe("The kinds of workload to check."),
+    asBefore: asBeforeField,
   }),
   permissions: ({ namespace, kinds }) => [
     ...kinds.map((on) => ({
@@ -64,9 +69,10 @@ export const workloadsAvailable = defineAssertion({
     countPodsPermission(["list"], namespace),
   ],
   obstacle: missingWorkloads,
-  check: (context, { namespace, name, kinds }) =>
+  check: (context, { namespace, name, kinds, asBefore }) =>
     withKube(context, async (kube) => {
-      const all = await readStatuses(kube, { kinds, namespace, name }, context);
+      const alreadyDown = asBefore === true ? context.before?.alreadyDown : undefined;
+      const all = await readStatuses(kube, { kinds, namespace, name }, alreadyDown, context);
       if (all.length === 0)
         return {
           ok: false,
@@ -77,14 +83,14 @@ export const workloadsAvailable = defineAssertion({
         };
       const lacking = all.filter((one) => !isFullyAvailable(one));
       if (lacking.length === 0) {
-        const pods = all.reduce((sum, { desired }) => sum + desired, 0);
-        return {
-          ok: true,
-          ...recordField(
-            "observed",
-            say`${counted(all.length, "workload has all of its", "workloads have all of their")} ${counted(pods, "pod")} available`,
-          ),
-        };
+        const whole = all.filter(({ wasShort }) => !wasShort);
+        const pods = whole.reduce((sum, { desired }) => sum + desired, 0);
+        const short = all.filter(({ wasShort }) => wasShort).map((each) => each.name);
+        const seen = joinClauses(
+          say`${counted(whole.length, "workload has all of its", "workloads have all of their")} ${counted(pods, "pod")} available`,
+          ...(short.length === 0 ? [] : [say`no worse than before: ${abbreviateList(short)}`]),
+        );
+        return { ok: true, ...recordField("observed", seen) };
       }
       const what: Message = say`${lacking.length} of ${all.length} workloads are not available`;
       const seen = say`${what}: ${abbreviateList(lacking.map(describeStatus), 5)}`;
@@ -102,25 +108,22 @@ export const workloadsAvailable = defineAssertion({
 async function readStatuses(
   kube: KubeClient,
   query: WorkloadQuery,
+  alreadyDown: readonly AlreadyDown[] | undefined,
   { baseline, signal }: CheckContext,
 ): Promise<readonly NamedStatus[]> {
-  const found = await listWorkloads(kube, query, signal);
+  const found = (await listWorkloads(kube, query, signal)).map(({ kind, object }) => {
+    const name = objectName(object);
+    const was = findAlreadyDown(alreadyDown, kind, name);
+    const status = capByBefore(readWorkloadStatus(kind, object), was);
+    return { name, object, wasShort: was !== undefined, ...status };
+  });
   // Only a healthy status after a fault needs cross-checking against the pods.
-  const needsCrossCheck =
-    baseline !== null &&
-    found.every(({ kind, object }) => isFullyAvailable(readWorkloadStatus(kind, object)));
+  const needsCrossCheck = baseline !== null && found.every(isFullyAvailable);
   const pods = needsCrossCheck ? await readyPods(kube, query, signal) : null;
-  return found.map(({ kind, object }) => {
-    const ready =
-      pods &&
-      countReadyPods(
-        (pods.get(object.metadata.namespace) ?? []).map(({ metadata }) => metadata.labels ?? {}),
-      );
-    return {
-      name: objectName(object),
-      object,
-      ...capByReadyPods(readWorkloadStatus(kind, object), ready),
-    };
+  return found.map((each) => {
+    const own = pods?.get(each.object.metadata.namespace) ?? [];
+    const ready = pods && countReadyPods(own.map(({ metadata }) => metadata.labels ?? {}));
+    return { ...each, ...capByReadyPods(each, ready) };
   });
 }
 

@@ -6,9 +6,9 @@ import { isObject, type Json, stableStringify } from "../util/json.ts";
 import { FiredrillError } from "./errors.ts";
 import type { KeyHistory } from "./etcd/key-history.ts";
 import type { Permission } from "./kube/permission.ts";
+import type { StateBefore } from "./kube/state-before.ts";
 import { retryRead } from "./patient-read.ts";
 import type { Shortfall } from "./records/down.ts";
-import type { NotChecked } from "./records/not-checked.ts";
 import type { FromReason } from "./records/recorded.ts";
 import type { FindObstacle } from "./target/obstacles.ts";
 import type { Capability, Target } from "./target/target.ts";
@@ -22,6 +22,8 @@ export interface CheckContext {
    * run.
    */
   readonly baseline: Json | null;
+  /** For checks with `asBefore`. Without it, they ask for everything. */
+  readonly before?: StateBefore | undefined;
   readonly output: (step: string) => Json | undefined;
   /** Observations of `follow` since the run began; undefined before or outside a run. */
   readonly followed?: Json;
@@ -51,8 +53,6 @@ export interface Finding extends FromReason {
   readonly isUnread?: boolean;
   /** The result is unknown, which makes the run inconclusive instead of failed. */
   readonly unclear?: boolean;
-  /** The parts that the check left open although it passed. The first screen names it. */
-  readonly notChecked?: readonly NotChecked[];
   readonly shortfall?: Shortfall;
   /** The raw figures, so that the result can be recomputed. */
   readonly evidence?: Json;
@@ -68,6 +68,8 @@ export interface AssertionSpec<P extends z.ZodObject> {
   readonly permissions?: (params: z.output<P>) => readonly Permission[];
   /** The check reads all of etcd's data, so its timeout scales with the data size. */
   readonly readsAll?: true;
+  /** The check is quick and changes nothing, so `plan` makes it too. */
+  readonly onlyReads?: true;
   /** Whether the run has to follow etcd's history for it. */
   readonly comparesKeys?: (params: z.output<P>) => boolean;
   /** The time that its parameters allow one check, such as a timeout or a window. */
@@ -96,6 +98,7 @@ export interface Assertion {
   readonly needs: readonly Capability[];
   readonly params: z.ZodObject;
   readonly readsAll: boolean;
+  readonly onlyReads: boolean;
   readonly comparesKeys: (params: Readonly<Record<string, unknown>>) => boolean;
   readonly takesMs: (params: Readonly<Record<string, unknown>>) => number;
   readonly stops: z.ZodObject | null;
@@ -123,6 +126,7 @@ export function defineAssertion<P extends z.ZodObject>(spec: AssertionSpec<P>): 
     needs: spec.needs,
     params: spec.params,
     readsAll: spec.readsAll === true,
+    onlyReads: spec.onlyReads === true,
     comparesKeys: (raw) => spec.comparesKeys?.(spec.params.parse(raw)) ?? false,
     takesMs: (raw) => spec.takesMs?.(spec.params.parse(raw)) ?? 0,
     stops: spec.stops ?? null,

@@ -12,6 +12,7 @@ export const FINDABLE = [
   "dns.service",
   "zone.selector",
   "rto.measurable",
+  "rto.election",
   "application.workloads",
   "application.bystanders",
   "application.node",

@@ -95,6 +95,8 @@ export interface PlannedStep {
    * Nodes that it takes out of service, if any. Not part of the digest.
    */
   readonly nodesDown?: readonly string[];
+  /** The workloads whose ready pods it takes, if any. Not part of the digest. */
+  readonly workloadsHit?: readonly string[];
   /** Nodes that may stop reporting. Empty for a drain. */
   readonly nodesSilent?: readonly string[];
   /** Its machines have to boot before they report again. */
@@ -156,6 +158,8 @@ export interface Plan {
   readonly suppliedParts?: readonly SuppliedPart[];
   /** The same in words. A stored plan may have only these. */
   readonly supplied?: readonly string[];
+  /** What the run promises to measure. It follows from the playbook, so it is not in the digest. */
+  readonly measures?: readonly string[];
   /** Why defaults were left out. Not part of the digest, so that the reasons can be reworded. */
   readonly unwatched?: readonly string[];
   readonly accept?: readonly Acceptance[];

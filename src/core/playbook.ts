@@ -181,7 +181,9 @@ export function offeredProbes(
 
 export interface Supplied {
   readonly parts: readonly SuppliedPart[];
-  /** Watchers that had to be left out, each with the reason. */
+  /** The ids of the standard probes, and of `client-paths`, that the playbook turns off. */
+  readonly turnedOff?: readonly string[];
+  /** Watchers that have nothing to watch on the target, each with the reason. */
   readonly unwatched: readonly { readonly watcher: Watcher; readonly withReason: Message }[];
 }
 

@@ -154,7 +154,7 @@ test("a probe that never worked is in the headline", () => {
     { row: row(), behave: () => 2 },
     { row: row({ row: 1, probe: "shop", type: "http" }), behave: () => FAILED },
   ];
-  expect(fold({ rows }).verdict).toContain('Probe "shop" never succeeded');
+  expect(fold({ rows }).verdict).toContain('Inconclusive: probe "shop" never succeeded');
 });
 
 test("a recovery that only the probes saw is reported", () => {
@@ -178,4 +178,18 @@ test("a recovery that only the probes saw is reported", () => {
   ];
   expect(fold({ rows, more }).reasons.join()).toEqual(mentions("every etcd member", "16 s", "but"));
   expect(fold({ rows }).reasons.join()).not.toContain("reached every");
+});
+
+test.each([
+  [20_000, "passed"],
+  [35_000, "inconclusive"],
+])("a probe without a limit that is unsampled from 10 s to %d ms: %s", (untilMs, outcome) => {
+  const behave = (dueMs: number) =>
+    dueMs >= 10_000 && dueMs < untilMs ? ({ code: "notSampled" } as const) : 2;
+  const rows = [
+    { row: row(), behave: () => 2 },
+    { row: row({ row: 1, probe: "shop", type: "http" }), behave },
+  ];
+  const accept = [{ probe: "shop", reason: "only its samples count here" }];
+  expect(fold({ rows, started: { accept } }).outcome).toBe(outcome);
 });

@@ -9,7 +9,7 @@ import { formatDuration } from "../util/duration.ts";
 import { tallyRequests } from "./availability.ts";
 import { countFailures, listReasons } from "./failure-reasons.ts";
 import { faultText } from "./fold/fault-text.ts";
-import { shareText } from "./fold/words.ts";
+import { findOwnSubject, shareText } from "./fold/words.ts";
 import { applicationTimelines, layerTimelines } from "./layers.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "./recovery.ts";
@@ -67,9 +67,16 @@ export function summarizeCustomers(
   views: readonly CustomerView<Text>[],
   evidence: Evidence,
 ): CustomerSummary {
-  const [worst, ...others] = views
-    .flatMap(({ outages }) => outages)
-    .toSorted((a, b) => outageImpact(b) - outageImpact(a));
+  const ranked = views
+    .flatMap(({ probe, outages }) => {
+      const request = evidence.placed.find((each) => each.probe === probe)?.repeats ?? probe;
+      return outages.map((outage) => ({ outage, event: `${request} ${outage.step}` }));
+    })
+    .toSorted((a, b) => outageImpact(b.outage) - outageImpact(a.outage));
+  // One outage that several nodes saw is told once, as the worst of them saw it.
+  const [worst, ...others] = [...Map.groupBy(ranked, ({ event }) => event).values()].flatMap(
+    ([first]) => first?.outage ?? [],
+  );
   if (worst === undefined) return { sentences: describeNoFailures(evidence), hasFailures: false };
   const further = others.slice(0, MAX_SENTENCES - 1).map(({ summary }) => summary);
   const noticed =
@@ -206,9 +213,7 @@ function findOutage(
 function nameSubject(probe: string, { placed }: Evidence): Text {
   const subject = placed.find((each) => each.probe === probe)?.subject;
   if (subject === undefined) return say`"${probe}"`;
-  return placed.some((each) => each.subject === subject && each.probe !== probe)
-    ? say`${subject} (${say`probe "${probe}"`})`
-    : subject;
+  return findOwnSubject(probe, { placed }) ?? say`${subject} (${say`probe "${probe}"`})`;
 }
 
 /** See `noticedAfterMs`. Pod status that could not be read counts as neither ready nor missing. */

@@ -36,8 +36,8 @@ export interface RequestQuery {
 export interface Shortfall {
   readonly why: Text;
   /**
-   * Additional sampling time needed; 0 if the window is over, or if a request failed, since more
-   * requests would only dilute that.
+   * Additional sampling time needed; 0 if the window is over, or if more requests failed than the
+   * limit allows among those that it needs.
    */
   readonly waitMs: number;
 }
@@ -50,7 +50,7 @@ export function judgeRequests(question: RequestQuery): Judged {
   const isMissed = (each: AvailabilityFinding): boolean =>
     promise.kind === "failed-requests"
       ? each.minFailed > promise.limit
-      : each.highShare < goodShare(promise);
+      : each.highShare < goodShare(promise) && !isTolerable(each, promise);
   const found = findings.find(isMissed) ?? findings[0];
   if (found === undefined || found.share === null)
     return unmeasured(say`No request was sampled after the fault.`);
@@ -58,7 +58,7 @@ export function judgeRequests(question: RequestQuery): Judged {
   if (
     promise.kind === "failed-requests"
       ? found.maxFailed <= promise.limit
-      : found.lowShare >= goodShare(promise)
+      : found.lowShare >= goodShare(promise) || isTolerable(found, promise)
   ) {
     const few = findShortfall(question);
     if (few === null) return { ...judged, verdict: "met", because: sentence(fact) };
@@ -87,6 +87,16 @@ export function judgeRequests(question: RequestQuery): Judged {
   return { ...judged, lostMs: found.lostMs, verdict: "inconclusive", because: sentence(doubt) };
 }
 
+/**
+ * Whether a share is too low only because there are too few requests: one failure in 38 says
+ * nothing about 99 %, which allows one in 100.
+ */
+function isTolerable(found: AvailabilityFinding, promise: RequestThreshold): boolean {
+  const { failed, sampled, series } = found;
+  if (series.isRetired === true) return false;
+  return promise.kind !== "failed-requests" && failed === 1 && sampled < minRequests(promise);
+}
+
 /** A limit proves nothing unless there are enough requests to exceed it. */
 export function minRequests(threshold: RequestThreshold): number {
   return threshold.kind === "failed-requests"
@@ -109,7 +119,7 @@ export function findShortfall(question: RequestQuery): Shortfall | null {
   const canWait =
     window.effectProved &&
     !Number.isFinite(countedUntilMs(spec, window)) &&
-    short.every(({ share }) => share === 1);
+    short.every((each) => each.share === 1 || isTolerable(each, promise));
   const probe = nameProbe(first.series.probe, question.evidence);
   return {
     why:

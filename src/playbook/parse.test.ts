@@ -130,7 +130,7 @@ test("fills in every default of the smallest playbook", () => {
       steadyState: checks,
       expect: checks,
     },
-    supplied: { parts: [], unwatched: [] },
+    supplied: { parts: [], unwatched: [], turnedOff: [] },
   });
 });
 
@@ -308,7 +308,7 @@ test("reads every key", () => {
       ],
     },
     offered: { probes: [], steadyState: [], expect: [] },
-    supplied: { parts: [], unwatched: [] },
+    supplied: { parts: [], unwatched: [], turnedOff: [] },
   });
 });
 

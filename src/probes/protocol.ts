@@ -2,6 +2,7 @@
 
 import type { DataLedgerCheck } from "../core/data/data-ledger.ts";
 import type { ProbeSpec } from "../core/probe.ts";
+import type { AlreadyDown } from "../core/records/down.ts";
 import type { ProbeRow, Sample, SentinelWrite } from "../core/records/event.ts";
 import type { ProbeError } from "../core/records/probe-error.ts";
 import type { Surroundings } from "../core/target/surroundings.ts";
@@ -14,6 +15,7 @@ export interface ProbeSetup {
   readonly expectedVoters: number;
   /** Members that a change means to remove. They are not among the expected voters. */
   readonly leaving?: readonly string[];
+  readonly alreadyDown?: readonly AlreadyDown[] | undefined;
   readonly probes: readonly ProbeSpec[];
   readonly sentinel: { readonly everyMs: number; readonly deadlineMs: number } | null;
   readonly runId: string;

@@ -273,6 +273,7 @@ function sampleContext(row: PlannedRow, setup: ProbeSetup, hooks: RowHooks): Sam
     deadlineMs: row.deadlineMs,
     expectedVoters: setup.expectedVoters,
     leaving: setup.leaving,
+    alreadyDown: setup.alreadyDown,
     runId: setup.runId,
     key: `/firedrill/${setup.runId}/probe/${row.row}`,
     // Samples patch the object with this name, even in a user's namespace.

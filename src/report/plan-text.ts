@@ -138,7 +138,7 @@ function wordFromData(plan: Plan): Plan {
     undo: operations?.undo.map(formatOperation) ?? [],
   }));
   const supplied = (plan.suppliedParts ?? []).map((part) => describeSuppliedPart(part, steps));
-  return { ...plan, steps, supplied };
+  return { ...plan, steps, supplied, measures: [] };
 }
 
 /** Older digests don't cover these operations. */
@@ -155,9 +155,10 @@ function renderCleanup({ digestVersion, steps }: Plan): readonly string[] {
   ];
 }
 
-/** The defaults that Firedrill supplied, and the harm that the playbook accepts. */
+/** The defaults that Firedrill supplied, what the run measures, and the harm that the playbook accepts. */
 export function renderDefaults({
   supplied = [],
+  measures = [],
   unwatched = [],
   accept = [],
 }: Plan): readonly string[] {
@@ -171,7 +172,8 @@ export function renderDefaults({
   });
   return [
     ...block("Supplied:", supplied),
-    ...block("Why not watched:", unwatched),
+    ...block("Measures:", measures),
+    ...block("Left out:", unwatched),
     ...block("Accepted harm:", accepted),
   ];
 }

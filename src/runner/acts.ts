@@ -220,3 +220,11 @@ function actLine(
     data: { step, phase, index, op, exact: target.describe(op), startedAtMs, tookMs, ...seen },
   };
 }
+
+/** Journals that something which the run had to measure was not measured, so that it can't pass. */
+export function noteUnmeasured(journal: Journal, text: Text): void {
+  appendIfPossible(journal, {
+    type: "note",
+    data: { kind: "warning", isUnmeasured: true, ...recordField("text", text) },
+  });
+}

@@ -94,12 +94,11 @@ export async function checkExpectation(
 }
 
 function recordFinding(finding: Finding) {
-  const { ok, observed, unclear, notChecked, shortfall, evidence, message, parts } = finding;
+  const { ok, observed, unclear, shortfall, evidence, message, parts } = finding;
   return {
     ok,
     observed,
     ...(unclear === true && { unclear }),
-    ...(notChecked && { notChecked }),
     ...(shortfall && { shortfall }),
     ...(evidence !== undefined && { evidence }),
     ...(message && { message }),

@@ -23,7 +23,7 @@ import { type Message, say } from "../text/say.ts";
 import { orUnknown } from "../util/attempt.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
-import { appendIfPossible, performOpsWithRetries } from "./acts.ts";
+import { appendIfPossible, noteUnmeasured, performOpsWithRetries } from "./acts.ts";
 import { checkExpectation, checkTimeMs } from "./check.ts";
 import { countNewStops } from "./guards/clean-target.ts";
 import type { Measuring } from "./measuring/measuring.ts";
@@ -305,7 +305,6 @@ export async function cleanUp(
       data: { found: recordableResidue(countNewStops(found, context?.residueBefore ?? found)) },
     });
   } catch (error) {
-    const unseen = recordField("text", say`could not check for leftovers: ${errorText(error)}`);
-    appendIfPossible(journal, { type: "note", data: { kind: "warning", ...unseen } });
+    noteUnmeasured(journal, say`could not check for leftovers: ${errorText(error)}`);
   }
 }

@@ -3,7 +3,7 @@
 import { errorText } from "../core/errors.ts";
 import { isComponentUp } from "../core/kube/client.ts";
 import { isNodeReady } from "../core/kube/node-status.ts";
-import type { Node } from "../core/kube/objects.ts";
+import { findCondition, type Node } from "../core/kube/objects.ts";
 import { pollReads, UnreadError } from "../core/patient-read.ts";
 import { harmfulResidue, type Target } from "../core/target/target.ts";
 import { POWER_TEXT } from "../core/target/view.ts";
@@ -31,10 +31,11 @@ export interface Health {
 
 /**
  * Waits until all members vote and respond, all components, machines and nodes are up, and no
- * residue is left.
+ * residue is left. A node that has been down since before `sinceMs`, by the wall clock, may stay so.
  */
 export async function waitUntilHealthy(
   target: Target,
+  sinceMs: number,
   signal: AbortSignal,
   withinMs: number = HEALTHY_WITHIN_MS,
 ): Promise<Health> {
@@ -45,7 +46,7 @@ export async function waitUntilHealthy(
   try {
     const because = await pollReads(
       async () => {
-        const found = await readHealth(target, budget.signal);
+        const found = await readHealth(target, sinceMs, budget.signal);
         ({ wrong, down } = found);
         return wrong.length === 0 ? found.well : undefined;
       },
@@ -68,17 +69,26 @@ export async function waitUntilHealthy(
 
 async function readHealth(
   target: Target,
+  sinceMs: number,
   signal: AbortSignal,
 ): Promise<{
   readonly wrong: readonly Text[];
   readonly down: readonly string[];
   readonly well: Text;
 }> {
-  const [view, found, nodes] = await Promise.all([
+  const [view, found, listed] = await Promise.all([
     target.readState(signal),
     target.residue([], signal),
     listNodes(target, signal),
   ]);
+  const wasDown = (node: Node): boolean =>
+    !isNodeReady(node) &&
+    Date.parse(findCondition(node, "Ready")?.lastTransitionTime ?? "") < sinceMs;
+  const nodes = listed && listed.filter((node) => !wasDown(node));
+  const stopped = (view.machines ?? []).filter(
+    ({ name, power }) =>
+      power !== "running" && !listed?.some((node) => node.metadata.name === name && wasDown(node)),
+  );
   // Deleting keys needs a quorum.
   const residue =
     view.leader === null ? found : await removeLateKeys(target, found, () => undefined, signal);
@@ -98,9 +108,7 @@ async function readHealth(
     ...(leases.every(({ holder }) => holder !== null)
       ? []
       : [say`a Kubernetes leader-election Lease has no known holder`]),
-    ...(view.machines ?? [])
-      .filter(({ power }) => power !== "running")
-      .map(({ name, power }) => say`the machine of ${name} is ${POWER_TEXT[power]}`),
+    ...stopped.map(({ name, power }) => say`the machine of ${name} is ${POWER_TEXT[power]}`),
     ...(nodes ?? [])
       .filter((node) => !isNodeReady(node))
       .map(({ metadata }) => say`node ${metadata.name} is not ready`),
@@ -114,7 +122,7 @@ async function readHealth(
   ] as const;
   const down = new Set([
     ...view.members.filter(({ answers }) => !answers).map(({ name }) => name),
-    ...(view.machines ?? []).filter(({ power }) => power !== "running").map(({ name }) => name),
+    ...stopped.map(({ name }) => name),
     ...(nodes ?? []).filter((node) => !isNodeReady(node)).map(({ metadata }) => metadata.name),
   ]);
   return {

@@ -1,6 +1,5 @@
 // All that happens before a run touches the cluster: its plan, guards and approval.
 
-import { createError } from "../core/errors.ts";
 import { snapshotSources } from "../core/fields.ts";
 import { withoutRestoreAdvice } from "../core/limits.ts";
 import { patientKube } from "../core/patient-kube.ts";
@@ -8,7 +7,7 @@ import { retryRead } from "../core/patient-read.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
 import { recordField } from "../core/records/recorded.ts";
-import { sitePlan, siteTarget } from "../core/sites/sites.ts";
+import { sitePlan } from "../core/sites/sites.ts";
 import { STEP_KINDS } from "../core/step-kinds.ts";
 import { relevantFacts, requiredCapabilities } from "../core/target/playbook-needs.ts";
 import type { Residue, Target, TargetFacts } from "../core/target/target.ts";
@@ -18,8 +17,8 @@ import { say, type Text } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import type { ResourceStack } from "../util/resource-stack.ts";
 import { RunAborted } from "./abort.ts";
-import { checkExpectation } from "./check.ts";
 import { checkPrecautions, claimCluster } from "./claim.ts";
+import type { Before } from "./down/before.ts";
 import { checkApproval, usedApproval } from "./guards/approval-guards.ts";
 import { askFeatures } from "./guards/ask-features.ts";
 import { checkCleanTarget } from "./guards/clean-target.ts";
@@ -45,6 +44,7 @@ import { checkPlanLinks } from "./guards/link-guard.ts";
 import { checkMeasurable } from "./guards/measurable.ts";
 import { checkNamespaces } from "./guards/namespace-guards.ts";
 import { checkSpared } from "./guards/spared-guard.ts";
+import { checkReliedOn, requireSteadyState } from "./guards/steady-state.ts";
 import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
 import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
 import { requireTargetContext } from "./inherited-kubeconfig.ts";
@@ -97,6 +97,8 @@ export interface Prepared {
   /** With the playbook's canaries. */
   readonly target: Target;
   readonly residue: readonly Residue[];
+  /** Undefined if the run compares no nodes and workloads. */
+  readonly before: Before | undefined;
 }
 
 /**
@@ -193,14 +195,15 @@ export async function prepareRun(
     )),
   ]);
   guard(await checkStops({ playbook, registry, target, runId }, signal));
-  await requireSteadyState({ playbook, registry, target }, runId, journal, signal);
+  const before = await requireSteadyState({ playbook, registry, target, runId }, journal, signal);
+  if (before !== undefined) guard(checkReliedOn(playbook, plan, before));
   // After the steady state, which may wait for workloads to appear.
   guard(
     await guardEachSite(playbook, target, (part) =>
       checkMeasurable(part.playbook, registry, part.target, signal),
     ),
   );
-  return { plan, target, residue };
+  return { plan, target, residue, before };
 }
 
 async function scanResidue(
@@ -224,34 +227,6 @@ async function scanResidue(
       }),
     signal,
   );
-}
-
-async function requireSteadyState(
-  { playbook, registry, target }: Pick<RunOptions, "playbook" | "registry" | "target">,
-  runId: string,
-  journal: Journal,
-  signal: AbortSignal,
-): Promise<void> {
-  for (const expectation of playbook.steadyState) {
-    const checked = await checkExpectation(
-      registry,
-      expectation,
-      {
-        target: siteTarget(target, expectation.site),
-        runId,
-        baseline: null,
-        output: () => undefined,
-      },
-      "before",
-      null,
-      signal,
-    );
-    journal.append({ type: "assertion.checked", data: checked });
-    if (!checked.ok) {
-      const reason = say`the cluster is not in its steady state before the drill: ${checked.assertion}: ${checked.message ?? checked.observed}`;
-      throw createError("NOT_STEADY", reason, say`nothing was touched; repair the cluster first`);
-    }
-  }
 }
 
 /**

@@ -21,7 +21,7 @@ import { appendIfPossible } from "./acts.ts";
 import { type Announcer, createAnnouncer } from "./announce.ts";
 import { isOnlyDrainLeft, watchDeadlock } from "./down/deadlock.ts";
 import type { Baseline } from "./down/read.ts";
-import { takeBaseline } from "./down/still-down.ts";
+import { saveBaseline } from "./down/still-down.ts";
 import { noteEarlyEnd } from "./end-early.ts";
 import { cleanUp } from "./finish.ts";
 import type { Measuring } from "./measuring/measuring.ts";
@@ -210,7 +210,8 @@ async function runJournaled(
     context = createStepContext(run, hooks, probing, watches);
     for (const each of hooks) await each.beforeBaseline?.(instruments);
     await measure.baseline(stop.signal);
-    const baseline = await takeBaseline(context, stop.signal);
+    const baseline = prepared.before ?? null;
+    if (baseline !== null) saveBaseline(context, baseline);
     // Each step.
     spendApproval(options, runId, journal);
     const endedEarly = await tryMethod(context, baseline, stop.signal);

@@ -83,6 +83,7 @@ export function runStarted(
     stops: { maxDurationMs: playbook.guards.maxDurationMs, stopWhen: playbook.guards.stopWhen },
     apiVersion: "v2",
     unwatched: playbook.supplied.unwatched.map(({ withReason }) => withReason),
+    ...(playbook.supplied.turnedOff?.[0] && { turnedOff: playbook.supplied.turnedOff }),
     ...(playbook.accept && { accept: playbook.accept }),
   };
 }

@@ -143,14 +143,22 @@ test.each([
 });
 
 test.each<[Partial<Traits>, RegExp]>([
-  [{ stuckWatchers: ["dns"] }, /^new DNS names on .*, which didn't work before/],
-  [{ serversWithOtherKey: ["cp-1", "cp-2", "cp-3"] }, /^pods' tokens at .* didn't work before/],
-  [{ nodesWithoutImage: ["w-1"] }, /on w-1: the model's node has no image/],
-])("%j is not checked, and no alarm", async (traits, why) => {
+  [{ stuckWatchers: ["dns"] }, /new DNS names on .* already fail before/],
+  [{ serversWithOtherKey: ["cp-1", "cp-2", "cp-3"] }, /pods' tokens at .* already fail before/],
+  [{ nodesWithoutImage: ["cp-2"] }, /has no image.*--set probeImage=IMAGE/],
+])("%j refuses the run, and names every switch", async (traits, why) => {
   const run = await drill(CRASH, { ...REAL, set, traits });
-  expect(run.outcome).toBe("passed");
-  expect(listSkipped(run)).toEqual([expect.stringMatching(why)]);
-  expect(run.summary).toContain("Not checked: ");
+  expect([run.outcome, listEvents(run, "step.intent")]).toEqual(["refused", []]);
+  expect(run.summary).toMatch(why);
+  expect(run.summary).toContain("--set service=none --set clientPaths=false");
+  expect(listCanaryServices(run)).toEqual([]);
+});
+
+test("a server that signs new tokens with another key fails the run", async () => {
+  const onEvent = fromFault({ serversSigningWrongly: ["cp-1"] });
+  const run = await drill(CRASH, { ...REAL, set, onEvent });
+  expect(run.outcome).toBe("failed");
+  expect(run.summary).toMatch(/^Pods could not use the API server .* after the drill/);
 });
 
 test("routes that were frozen beforehand are not checked, but their node's pods lose the API", async () => {
@@ -202,4 +210,20 @@ test("a playbook may accept the harm", async () => {
   });
   expect(run.outcome).toBe("passed");
   expect(run.summary).toContain("Accepted (known)");
+});
+
+test("an automatic hold that ends while a path could still recover gives no verdict", async () => {
+  const traits = { dropEndpointMs: 40_000 };
+  const onEvent = ({ type }: RunEvent, { world }: Stage): void => {
+    // One failed request ends the wait on a real cluster.
+    const fail = (halfFailing: string[]) => Object.assign(world.traits, { halfFailing });
+    if (type !== "step.intent") return;
+    world.clock.after(22_000, () => fail(["web"]));
+    world.clock.after(22_400, () => fail([]));
+  };
+  const run = await drill(CRASH, { ...REAL, set, traits, onEvent });
+  expect([run.outcome, run.summary]).toEqual([
+    "inconclusive",
+    expect.stringContaining("had not worked for"),
+  ]);
 });

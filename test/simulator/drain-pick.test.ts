@@ -151,14 +151,14 @@ test("a drain fails if it ends a Job, and says how to keep the Job alive", async
   ]);
 });
 
-test("a drain that passes names an evicted Job that is gone as not checked", async () => {
+test("a drain has no verdict if a Job that it evicted is gone", async () => {
   const run = await drill("workloads/node-drain", {
     set: { node: "w-1" },
     before: ({ world }) =>
       void world.cluster().kube.put("pods", pod("demo", "billing-x", {}, "Job", "billing", "w-1")),
   });
   expect(printedRun(run.events, { head: "", problem: null })).toMatchObject({
-    outcome: "passed",
-    notChecked: expect.arrayContaining([{ kind: "workload", names: ["demo/billing"] }]),
+    outcome: "inconclusive",
+    verdict: expect.stringContaining("demo/billing is gone"),
   });
 });

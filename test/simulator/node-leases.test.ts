@@ -12,6 +12,8 @@ import type { Stage } from "./simulate.ts";
 const REAL = { environment: "staging", isApproved: true, withKubernetes: true } as const;
 const set = { server: "apiserver-cp-1" };
 const TIED = { kubeletServers: { "w-1": "cp-1" } };
+/** In the model, the pods of a silent kubelet give no answer either. */
+const NO_PODS = { ...REAL, set: { clientPaths: "false" } };
 const KUBEADM = { kubeletServers: { "cp-1": "cp-1", "cp-2": "cp-2", "cp-3": "cp-3" } };
 
 const withoutLogins = ({ target }: Stage) => ({
@@ -40,7 +42,7 @@ test.each([
     const healthy = await drill(name, { ...how, traits: KUBEADM });
     expect(healthy.outcome).toBe("passed");
     expect(listEvents(healthy, "leases.checked")).toEqual([
-      { step: "s1", watched: expect.any(Number) },
+      { step: "s1", watched: expect.any(Number), isDue: name.includes("apiserver") || undefined },
     ]);
     const tied = await drill(name, { ...how, traits: TIED });
     expect(tied.outcome).toBe("failed");
@@ -84,7 +86,7 @@ test("a fixed hold that is too short says so", async () => {
 });
 
 test("a connection that may hang gets more time, and the suggested hold decides", async () => {
-  const scenario = { ...REAL, traits: TIED, before: withoutLogins };
+  const scenario = { ...NO_PODS, traits: TIED, before: withoutLogins };
   const short = await drill("etcd/leader-stop", scenario);
   expect(short.outcome).toBe("passed");
   expect(short.summary).toMatch(/too short to show whether w-1 .* hold it for 67 s/);
@@ -103,7 +105,7 @@ test.each([
 
 test("a lease that stood still before the fault is ignored", async () => {
   const run = await drill("etcd/leader-stop", {
-    ...REAL,
+    ...NO_PODS,
     traits: { ...TIED, kubeletRetryMs: Infinity },
     before: ({ world }) => void world.cluster().state.lastRenewals.set("w-1", 0),
   });
@@ -118,7 +120,7 @@ test("a node that an autoscaler is removing is not judged", async () => {
     for (const node of kube.all("nodes"))
       if (node.metadata.name === "w-1") kube.put("nodes", Object.assign({}, node, { spec }));
   });
-  const run = await drill("etcd/leader-stop", { ...REAL, traits: TIED, onEvent });
+  const run = await drill("etcd/leader-stop", { ...NO_PODS, traits: TIED, onEvent });
   expect(run.outcome).toBe("passed");
   expect(run.summary).toContain("w-1 stopped sending heartbeats while being removed");
 });
@@ -126,7 +128,7 @@ test("a node that an autoscaler is removing is not judged", async () => {
 test("a playbook can accept it", async () => {
   const shipped = readFileSync("playbooks/etcd/leader-stop.yaml", "utf8");
   const text = `${shipped}  accept: [{ probe: node-leases, reason: retiring }]\n`;
-  const run = await drill("etcd/leader-stop", { ...REAL, text, traits: TIED });
+  const run = await drill("etcd/leader-stop", { ...NO_PODS, text, traits: TIED });
   expect(run.outcome).toBe("passed");
   expect(run.summary).toContain("Accepted (retiring): no heartbeat");
 });
@@ -162,13 +164,15 @@ test("a role that may not list the leases refuses the run", async () => {
   expect(run.summary).toContain("may not list leases in namespace kube-node-lease");
 });
 
-test("a list that is forbidden only after the guards is a note", async () => {
+test("a list that is forbidden only after the guards refuses the run too", async () => {
   const run = await drill("etcd/leader-stop", {
     ...REAL,
     before: (stage) => failLeaseLists(stage, "KUBE_FORBIDDEN"),
   });
-  expect(run.outcome).toBe("passed");
-  expect(JSON.stringify(listEvents(run, "note"))).toContain("may not list leases");
+  expect([run.outcome, run.summary]).toEqual([
+    "refused",
+    expect.stringContaining("may not list leases"),
+  ]);
 });
 
 test("leases that can't be read are neither lost nor fine", async () => {
@@ -181,6 +185,6 @@ test("leases that can't be read are neither lost nor fine", async () => {
         () => listEvents(stage, "step.injected").length > 0,
       ),
   });
-  expect(run.outcome).toBe("passed");
+  expect(run.outcome).toBe("inconclusive");
   expect(run.summary).toContain("could not check the heartbeats");
 });

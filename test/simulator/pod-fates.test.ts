@@ -108,7 +108,7 @@ test("a restore asks the application from a server if there is no other node", a
   const healthy = await drill("kubernetes/restore", { prepare: onlyServers });
   expect([healthy.outcome, listEvents(healthy, "probe.placed")], healthy.summary).toMatchObject([
     "passed",
-    [{ node: expect.stringMatching(/^cp/) }],
+    [{ node: "cp-1" }, { node: "cp-2" }, { node: "cp-3" }],
   ]);
   const traits = { requestsNeed: "api" } as const;
   const { reasons } = await drill("kubernetes/restore", { prepare: onlyServers, traits });

@@ -1,6 +1,7 @@
 // Stands in for the probe worker: the product's rows and sentinel, with samples from the model.
 
 import { VOLUME_LEDGER } from "../../src/core/data/data-ledger.ts";
+import { createError } from "../../src/core/errors.ts";
 import { ensureNamespace } from "../../src/core/kube/run-namespace.ts";
 import { SAMPLE, WRITE } from "../../src/core/probe.ts";
 import type { Sample, SentinelWrite } from "../../src/core/records/event.ts";
@@ -21,6 +22,7 @@ import {
 import { type PlannedRow, planRows } from "../../src/probes/rows.ts";
 import type { Placement, Placing } from "../../src/probes/service/place.ts";
 import { describeWorkingProbe } from "../../src/probes/service/working-probe.ts";
+import { say } from "../../src/text/say.ts";
 import { sleep } from "../../src/util/clock.ts";
 import type { Cluster } from "./model/cluster.ts";
 import { askMember, commit, commitMs } from "./model/etcd.ts";
@@ -117,7 +119,15 @@ function sampleRow(
   let pending: Sample[] = [];
   let wasOk = true;
   repeat(t0Ms, everyMs, (n) => {
-    const code = sampler({ world, cluster, endpoint, params, n, onAnswer });
+    const code = sampler({
+      world,
+      cluster,
+      endpoint,
+      params,
+      n,
+      onAnswer,
+      alreadyDown: setup.alreadyDown,
+    });
     const isOk = code === SAMPLE.ok;
     const tookMs = isOk && type.endsWith("-write") ? commitMs(cluster) : ANSWER_MS;
     pending.push(
@@ -187,19 +197,28 @@ function writeSentinel(
 }
 
 /** The product has chosen the Service, and the nodes that the drill spares. */
-export async function placeModelProbe({
-  probe,
-  destinations,
-  places,
-}: Placing): Promise<Placement> {
-  const node = places[0]?.nodes[0] ?? "";
-  const working = destinations.map((destination) => {
-    const { spec, placed } = describeWorkingProbe(
-      { probe, destinations },
-      { destination, settings: destination.settings },
-      { node, zone: null },
-    );
-    return { spec: { ...spec, params: { ...spec.params, node } }, placed };
-  });
-  return { working, failing: [] };
+export async function placeModelProbe(
+  { traits }: Cluster,
+  { probe, destinations, places }: Placing,
+): Promise<Placement> {
+  const pods = places.map(({ nodes: [node = ""] }) => node);
+  if (pods.some((node) => traits.nodesWithoutImage.includes(node)))
+    throw createError("CANARY_REFUSED", say`the model's node has no image`);
+  const tries = pods.flatMap((node) => destinations.map((destination) => ({ node, destination })));
+  const isCutOff = ({ node }: { node: string }) => traits.nodesWithoutForwarding.includes(node);
+  return {
+    working: tries
+      .filter((each) => !isCutOff(each))
+      .map(({ node, destination }) => {
+        const { spec, placed } = describeWorkingProbe(
+          { probe, destinations },
+          { destination, settings: destination.settings },
+          { node, zone: null },
+        );
+        return { spec: { ...spec, params: { ...spec.params, node } }, placed };
+      }),
+    failing: tries
+      .filter(isCutOff)
+      .map(({ node, destination: { subject } }) => ({ node, subject, why: say`timed out` })),
+  };
 }

@@ -143,7 +143,7 @@ async function approve(options: RunOptions): Promise<RunOptions> {
 export function modelAdapters(world: World): Adapters {
   return {
     startProbes: (...args) => startModelProbes(world, ...args),
-    placeProbe: placeModelProbe,
+    placeProbe: (placing) => placeModelProbe(world.cluster(placing.connection.front), placing),
     startClientPod: (request, signal) =>
       startModelClientPod(world.cluster(request.connection.front), request, signal),
     // The model's probes die with their runner.

@@ -87,13 +87,13 @@ test("a member that doesn't start again opens the result with its error", async 
   expect(run.reasons[0]).toMatch(/the undo failed: \S+ has a bad key/);
 });
 
-test("a restore is refused, and not blamed, if a workload is down beforehand", async () => {
+test("a restore is not blamed if a workload is down beforehand", async () => {
   const run = await drill("kubernetes/restore", {
     traits: { habits: { worker: { startMs: 3_600_000 } } },
     before: ({ world }) => addWorker(world.cluster()),
   });
-  expect([run.outcome, listEvents(run, "step.intent")]).toEqual(["refused", []]);
-  expect(run.summary).toContain("demo/worker");
+  expect(run.outcome).toBe("passed");
+  expect(run.summary).toContain("demo/worker (0 of 1 pods)");
 });
 
 test("the error of a member that never answers is printed before the undo gives up", async () => {

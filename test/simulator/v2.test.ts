@@ -201,7 +201,7 @@ test("lost quorum is a fault to come back from, whatever the drill", async () =>
   expect([done.outcome, listEvents(done, "step.intent")[0]?.goal]).toEqual(["passed", "come-back"]);
 });
 
-test("a supplied watcher without its rights is left out, and named", async () => {
+test("a supplied watcher without its rights refuses the run", async () => {
   const before: Scenario["before"] = ({ target }) => ({
     target: {
       ...target,
@@ -216,7 +216,7 @@ test("a supplied watcher without its rights is left out, and named", async () =>
     { objectives: [{ rto: "30s" }], method: [{ drill: "scheduler-failover" }] },
     { before },
   );
-  expect(record.verdict).toMatch(/^Passed.* Not watched: probe "scheduling"/);
+  expect(record.verdict).toMatch(/^Refused.* may not create pods/);
 });
 
 test("a real node is not held longer while no probe watches customers", async () => {
@@ -395,7 +395,7 @@ test.each([
 
 test.each([
   [1, "passed", "probe.placed"],
-  [Infinity, "refused", "guard.checked"],
+  [Infinity, "refused", "aborted"],
 ])("%d lost connections never drop the customers' probe", async (resets, outcome, event) => {
   let left = resets;
   const done = await drill("managed/worker-partition", {

@@ -21,7 +21,7 @@ const WEAKNESSES: readonly (readonly [
     "kubernetes/apiserver-crash",
     "a balancer without checks",
     { traits: { balancerCheckMs: Infinity } },
-    /"api-read" failed until Firedrill .*limit 3 s/,
+    /"api-read" failed until Firedrill .*limit 8 s/,
   ],
   ["kubernetes/scheduler-crash", "a long lease", { traits: { leaseMs: 35_000 } }, /limit 30 s/],
   [

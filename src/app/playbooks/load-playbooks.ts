@@ -11,6 +11,7 @@ import type { Finding } from "../../playbook/problem.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
 import type { Suite } from "../../playbook/suite.ts";
 import { say, type Text } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
 import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { findSecrets } from "../../util/secrets/find.ts";
 import { addSecrets } from "../../util/secrets/known.ts";
@@ -221,12 +222,14 @@ export async function fitToTarget(
     { measurableLimits },
     { gentlePace },
     { supplyDefaults },
+    { delayHolds, delayLimits, readElectionDelayMs },
     registry,
   ] = await Promise.all([
     import("../../runner/plan/look-up.ts"),
     import("../../runner/guards/measurable.ts"),
     import("../../runner/plan/pace.ts"),
     import("../../runner/plan/supply.ts"),
+    import("../../runner/plan/election.ts"),
     loadRegistry(),
   ]);
   // The guards that follow report API problems and record the attempt in the ledger.
@@ -234,10 +237,12 @@ export async function fitToTarget(
     notify(say`could not look up parameters, so their defaults apply: ${errorText(error)}`);
     return {};
   };
-  const found =
-    target.kube === null
-      ? {}
-      : await lookUp(playbook.lookups, target.kube, signal).catch(keepDefaults);
+  const { kube } = target;
+  const delayMs = (kube && (await orUnknown(readElectionDelayMs(playbook, kube, signal)))) ?? 0;
+  const found = {
+    ...(kube && (await lookUp(playbook.lookups, kube, signal).catch(keepDefaults))),
+    ...delayLimits(playbook, delayMs),
+  };
   const supplied = await supplyDefaults(playbook, registry, target, signal);
   const limits = measurableLimits(supplied, gentlePace(supplied, registry, target).playbook);
   // These are meant to be found, so they need no notice.
@@ -246,7 +251,7 @@ export async function fitToTarget(
     Object.assign(expected, await loader.lookUp?.(playbook, target, signal).catch(keepDefaults));
   const values = { ...found, ...expected, ...limits };
   const fitted = Object.keys(values).length === 0 ? null : await playbook.withValues?.(values);
-  if (fitted == null) return { ...playbook, ...findGuessedPods(playbook, {}) };
+  if (fitted == null) return { ...delayHolds(playbook, delayMs), ...findGuessedPods(playbook, {}) };
   const pairs = Object.entries(found).map(([name, value]) => `${name}=${value}`);
   if (pairs.length > 0)
     notify(
@@ -258,7 +263,7 @@ export async function fitToTarget(
       say`raised the limit ${name} from ${written} to ${limit}, because this cluster is probed at a reduced rate; to keep the original limit, set "gentle" to false in the playbook`,
     );
   }
-  return { ...fitted, ...findGuessedPods(playbook, found) };
+  return { ...delayHolds(fitted, delayMs), ...findGuessedPods(playbook, found) };
 }
 
 /**

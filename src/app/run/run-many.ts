@@ -18,6 +18,7 @@ import { requireType, targetText } from "../../targets/index.ts";
 import { type Reason, reasonText } from "../../text/advised.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
+import { wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { freshSeed } from "../../util/random.ts";
 import { version } from "../../util/version.ts";
@@ -230,6 +231,7 @@ async function runOnTarget(
       text: options.blind === true ? say`Blind drill` : say`${storedEnglish(title)} (${file})`,
     });
   if (playbooks.length === 1) playbooks.forEach(printTitle);
+  const sinceMs = wallNow().getTime();
   using preload = createRunnerPreload();
   const state: SessionState = { used: null, turns: { done: [], unhealthy: null } };
   const sessionOptions: SessionOptions = { ...options, preload, records: [] };
@@ -250,7 +252,7 @@ async function runOnTarget(
         return runRepeatedly(io, playbook, setting, sessionOptions, progress);
       };
       const { findObstacle, target } = setting;
-      const checkHealth = (): Promise<Health> => confirmHealthy(io, target, progress);
+      const checkHealth = (): Promise<Health> => confirmHealthy(io, target, sinceMs, progress);
       const turns = { run, isLast: isFatal, findObstacle, checkHealth };
       state.turns = await runInTurn(next, turns, state.turns);
     },
@@ -346,9 +348,14 @@ function deployInEffect(
   return target.name === null && spec?.type === "kind" ? spec.deploy : overrides?.deploy;
 }
 
-async function confirmHealthy(io: Io, target: Target, progress: Progress): Promise<Health> {
+async function confirmHealthy(
+  io: Io,
+  target: Target,
+  sinceMs: number,
+  progress: Progress,
+): Promise<Health> {
   const { waitUntilHealthy } = await import("../../runner/health.ts");
-  const health = await waitUntilHealthy(target, io.interrupted);
+  const health = await waitUntilHealthy(target, sinceMs, io.interrupted);
   const { healthy, because, tookMs } = health;
   const took = formatDuration(Math.round(tookMs / 100) * 100);
   progress.line(
@@ -406,7 +413,8 @@ async function runWithRetry(...args: Parameters<typeof runOnce>): Promise<readon
     (first.record !== null && sawHarm(first.record)) ||
     makesChange(playbook, options.registry) ||
     (first.isOnce === true && first.record?.steps.length !== 0) ||
-    !(await confirmHealthy(io, setting.target, progress)).healthy
+    !(await confirmHealthy(io, setting.target, Date.parse(first.record?.startedAt ?? ""), progress))
+      .healthy
   )
     return [first];
   progress.line({ kind: "phase", text: say`Inconclusive; retrying once` });

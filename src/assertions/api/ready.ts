@@ -15,6 +15,7 @@ export const apiReady = defineAssertion({
   title: "API servers are ready",
   summary: "Calls /readyz on each API server directly, and lists any checks that fail.",
   needs: ["kube"],
+  onlyReads: true,
   params: z.strictObject({
     servers: z
       .union([z.enum(["all", "all-but-one"]), z.int().min(1)])

@@ -8,8 +8,10 @@ import {
   type Finding,
 } from "../../core/assertion.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
+import { selectorMatches } from "../../core/kube/label-selector.ts";
 import type { Pod, PodDisruptionBudget, Workload } from "../../core/kube/objects.ts";
 import { FOLLOW } from "../../core/kube/permission.ts";
+import { asBeforeField, type StateBefore } from "../../core/kube/state-before.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { placeText } from "../../core/target/obstacles.ts";
 import { abbreviateList, joinTexts } from "../../text/lists.ts";
@@ -27,6 +29,7 @@ interface BudgetFilter {
   readonly namespace?: string | undefined;
   readonly name?: string | undefined;
   readonly ifAny?: boolean | undefined;
+  readonly asBefore?: boolean | undefined;
 }
 
 const followedSeen = z.strictObject({
@@ -52,6 +55,7 @@ export const pdbRespected = defineAssertion({
       .describe(
         "Pass even if no budget matches. By default, a run without a matching budget is refused.",
       ),
+    asBefore: asBeforeField,
   }),
   permissions: ({ namespace }) =>
     (["replicasets", "statefulsets", "poddisruptionbudgets", "pods"] as const).map((on) => ({
@@ -75,11 +79,11 @@ export const pdbRespected = defineAssertion({
           advice: say`create one, or set "ifAny" to true to make the budget optional`,
         };
   },
-  follow: async ({ target, signal }, picked): Promise<AssertionWatch> => {
+  follow: async ({ target, signal, before }, picked): Promise<AssertionWatch> => {
     const { kube } = target;
     if (kube === null) return { seen: () => null, [Symbol.asyncDispose]: () => Promise.resolve() };
     const startedMs = monoMs();
-    const tracker = trackBudgets(budgetMatcher(picked));
+    const tracker = trackBudgets(budgetMatcher(picked, before));
     const feeds: FollowedFeeds = await followFeeds(kube, tracker, picked.namespace, signal);
     return {
       seen: () => {
@@ -102,13 +106,18 @@ export const pdbRespected = defineAssertion({
     ),
 });
 
-function budgetMatcher({
-  namespace,
-  name,
-}: BudgetFilter): (budget: PodDisruptionBudget) => boolean {
-  return ({ metadata }) =>
+/** With `asBefore`, a budget of pods that were already broken is left out: those come and go. */
+function budgetMatcher(
+  { namespace, name, asBefore }: BudgetFilter,
+  before?: StateBefore,
+): (budget: PodDisruptionBudget) => boolean {
+  const broken = (asBefore === true && before?.brokenPods) || [];
+  return ({ metadata, spec }) =>
     (namespace === undefined || metadata.namespace === namespace) &&
-    (name === undefined || metadata.name === name);
+    (name === undefined || metadata.name === name) &&
+    !broken.some(
+      (pod) => pod.namespace === metadata.namespace && selectorMatches(spec?.selector, pod.labels),
+    );
 }
 
 async function checkOnce(
@@ -151,18 +160,21 @@ function checkWholeRun({ followed }: CheckContext, picked: BudgetFilter): Findin
   if (!parsed.success)
     return {
       ok: false,
+      unclear: true,
       ...recordField("observed", say`the run has no record of the PodDisruptionBudgets`),
     };
   const { synced, blindMs, forMs, budgets } = parsed.data;
   if (!synced)
     return {
       ok: false,
+      unclear: true,
       ...recordField(
         "observed",
         say`pods and PodDisruptionBudgets could not be listed within ${formatDuration(forMs)}`,
       ),
     };
-  const finding = judge(budgets, picked, describeBudget);
+  const held = budgets.filter(({ belowAtStart }) => picked.asBefore !== true || !belowAtStart);
+  const finding = judge(held, picked, describeBudget);
   if (blindMs === 0) return finding;
   const seen = finding.message ?? finding.observed;
   const blind: Message = say`the PodDisruptionBudgets could not be watched for ${formatDuration(blindMs)}`;
@@ -171,7 +183,8 @@ function checkWholeRun({ followed }: CheckContext, picked: BudgetFilter): Findin
   const so: Message = finding.ok
     ? say`so a violation can't be ruled out`
     : say`so there may have been more violations`;
-  return { ok: false, ...recordField("observed", joinTexts([seen, joinTexts([blind, so])], ";")) };
+  const observed = joinTexts([seen, joinTexts([blind, so])], ";");
+  return { ok: false, unclear: finding.ok, ...recordField("observed", observed) };
 }
 
 function judge(

@@ -12,6 +12,7 @@ export const etcdMembers = defineAssertion({
   summary:
     "Counts voting members, learners and healthy members. A healthy member is running, responds, follows the leader and has no alarm.",
   needs: ["etcd"],
+  onlyReads: true,
   params: z.strictObject({
     healthy: z
       .union([z.literal("all"), z.int().min(0)])

@@ -49,6 +49,8 @@ export interface Conventions {
   /** False if the user runs the control plane but its machines need not be nodes. */
   readonly controllersAreNodes: boolean;
   readonly leases: Readonly<Record<"controller-manager" | "scheduler", LeaderLease>>;
+  /** The default of etcd's --election-timeout. */
+  readonly electionMs: number;
   /** False if a single server runs without leader election, and so has no leases. */
   readonly electsAlone: boolean;
   /** The way a kubelet's client certificate is renewed. "none" means that it uses a token. */
@@ -70,6 +72,7 @@ export const KUBEADM_CONVENTIONS: Conventions = {
     "controller-manager": { namespace: "kube-system", name: "kube-controller-manager" },
     scheduler: { namespace: "kube-system", name: "kube-scheduler" },
   },
+  electionMs: 1000,
   electsAlone: true,
   kubeletRenewal: "rotation",
   dns: {
@@ -85,11 +88,13 @@ const DIFFERENCES: Readonly<Partial<Record<DistributionName, Partial<Conventions
   k3s: {
     datastore: "etcd-if-labelled",
     snapshotCommand: "k3s etcd-snapshot save",
+    electionMs: 5000,
     electsAlone: false,
     kubeletRenewal: "restart",
   },
   RKE2: {
     snapshotCommand: "rke2 etcd-snapshot save",
+    electionMs: 5000,
     kubeletRenewal: "restart",
     dns: { ...KUBEADM_CONVENTIONS.dns, service: "rke2-coredns-rke2-coredns" },
   },

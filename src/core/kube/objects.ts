@@ -285,6 +285,7 @@ export interface ContainerStatus {
       readonly reason?: string;
       readonly message?: string;
       readonly exitCode?: number;
+      readonly startedAt?: string;
       readonly finishedAt?: string;
     };
   };

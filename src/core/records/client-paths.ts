@@ -34,6 +34,8 @@ export interface PathsChecked {
   readonly broken: readonly BrokenPath[];
   /** These were broken when the fault ended, but could still have recovered. */
   readonly undecided: readonly (BrokenPath & { readonly neededHoldMs: number })[];
+  /** The hold was meant to last until no path is undecided. */
+  readonly isDue?: true;
   /** The check itself got no answer. */
   readonly unknown: readonly PathGroup[];
 }

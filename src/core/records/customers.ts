@@ -44,7 +44,7 @@ export function isProbingPod({ metadata }: KubeObject): boolean {
 }
 
 /**
- * A `service` probe with several Services or zones runs as several probes: "customers@shop/web",
+ * A `service` probe with several Services, zones or nodes runs as several probes: "customers@shop/web",
  * "customers@shop/web@zone-a".
  */
 export function declaredProbe(probe: string): string {
@@ -80,6 +80,8 @@ export interface ProbePlaced extends RequestTarget {
   readonly connection: "new" | "kept" | "mixed";
   /** Samples are ignored from the first fault that hits this node. */
   readonly node: string;
+  /** The probe whose request it sends from another node. */
+  readonly repeats?: string;
   /** The faults stop only processes on `node`, so its samples count after all. */
   readonly isBesideVictim?: true;
   /** The workloads behind the Service. Absent for the team's own page, which may depend on any. */
@@ -108,7 +110,7 @@ export interface ProbeClock {
   readonly errorMs: number;
 }
 
-/** A probe that discovers Services found none to query. `probe` is its id in the playbook. */
+/** A `service` probe that is turned off, or has nothing to ask. `probe` is its id in the playbook. */
 export interface ProbeSkipped extends FromMessage {
   readonly probe: string;
   readonly why: string;

@@ -1,4 +1,5 @@
-// Workloads, nodes and Services that worked before a run, and are down after it.
+// Workloads, nodes and Services that were down before a run, and those that are down only after it.
+import { abbreviateList } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { WorkloadKind } from "../kube/workload-status.ts";
 import type { FromMessage } from "./recorded.ts";
@@ -16,6 +17,15 @@ export interface Working {
   readonly isVictim?: true;
 }
 
+/** A workload or node that was short of pods, not ready or cordoned before the first fault. */
+export interface AlreadyDown {
+  readonly kind: WorkloadKind | "nodes";
+  readonly name: string;
+  /** Available pods that don't keep crashing. A cordoned node that is ready has 1 of 1. */
+  readonly had: number;
+  readonly wanted: number;
+}
+
 export interface StillDown {
   /** Causes come before their consequences. */
   readonly found: readonly (FromMessage & { readonly name: string; readonly what: string })[];
@@ -31,6 +41,17 @@ export interface Shortfall extends FromMessage {
   readonly workload: string;
   readonly available: number;
   readonly what: string;
+}
+
+/** A list such as "node w-2 (cordoned), shop/cart (0 of 1 pods)". */
+export function describeAlreadyDown(all: readonly AlreadyDown[]): Text {
+  return abbreviateList(
+    all.map(({ kind, name, had, wanted }) => {
+      if (kind !== "nodes") return say`${name} (${had} of ${wanted} pods)`;
+      return had === 0 ? say`node ${name} (not ready)` : say`node ${name} (cordoned)`;
+    }),
+    5,
+  );
 }
 
 export function describeDown(was: Working, has: number, cause: Text | null): Text {

@@ -17,10 +17,9 @@ import type { AlarmSeen } from "./alarm.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { PathsChecked } from "./client-paths.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
-import type { Shortfall, StillDown } from "./down.ts";
+import type { AlreadyDown, Shortfall, StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
 import type { LeasesChecked } from "./nodes/node-leases.ts";
-import type { NotChecked } from "./not-checked.ts";
 import type { PodFate } from "./pod-fates.ts";
 import type { PressureReading } from "./pressure.ts";
 import type { ProbeError } from "./probe-error.ts";
@@ -309,11 +308,13 @@ type CoreEvent =
     }
   | { readonly type: "leases.checked"; readonly data: LeasesChecked }
   | { readonly type: "paths.checked"; readonly data: PathsChecked }
-  /** Paths of the cluster's own clients that the run can't check, with the reason. */
+  /** Paths of the cluster's own clients that are left out before the fault, with the reason. */
   | { readonly type: "paths.skipped"; readonly data: FromMessage & { readonly what: string } }
   | { readonly type: "alarm.seen"; readonly data: AlarmSeen }
   | { readonly type: "data.checked"; readonly data: SentinelCheck }
   | { readonly type: "ledger.checked"; readonly data: DataLedgerCheck }
+  /** Nodes come first. A long list is cut. */
+  | { readonly type: "down.before"; readonly data: { readonly found: readonly AlreadyDown[] } }
   | { readonly type: "down.checked"; readonly data: StillDown }
   | { readonly type: "pods.explained"; readonly data: { readonly found: readonly PodFate[] } }
   | { readonly type: "residue.scanned"; readonly data: { readonly found: readonly Residue[] } }
@@ -400,6 +401,8 @@ interface Note extends FromMessage {
   readonly undoneByTimer?: { readonly name: string; readonly at: string };
   /** The service has had its time to recover, although `recoverWithin` has not passed. */
   readonly hasWaitedEnough?: true;
+  /** Something that the run had to measure was not measured, so the run can't pass. */
+  readonly isUnmeasured?: true;
   /** Of a command that has just started, and would outlive the runner. */
   readonly processGroup?: number;
 }
@@ -426,7 +429,6 @@ export interface AssertionChecked extends FromReason {
   readonly observed: string;
   /** The result could not be determined. */
   readonly unclear?: true;
-  readonly notChecked?: readonly NotChecked[];
   readonly shortfall?: Shortfall;
   /** The figures behind `observed`. */
   readonly evidence?: Json;

@@ -93,7 +93,9 @@ export interface RunStarted {
   };
   readonly apiVersion?: "v2";
   readonly accept?: readonly Acceptance[];
-  /** Supplied watchers that had to be left out, each with the reason. */
+  /** The standard probes and checks that the playbook turned off by name. */
+  readonly turnedOff?: readonly string[];
+  /** Supplied watchers that were left out, each with the reason. */
   readonly unwatched?: readonly Message[];
 }
 

@@ -19,6 +19,8 @@ export interface Checked {
   readonly harms: readonly SettledHarm<Text>[];
   /** A feature's words for an effect that failed or is unproved; null for the usual ones. */
   readonly explainEffect: (effect: CheckedEffect) => Text | null;
+  /** What the plan promised, and no limit or check reports as not measured. */
+  readonly unmeasured: readonly Advised[];
   readonly finished: boolean;
   /** First integrity error in a journal that should be complete, or null. */
   readonly problem: Text | null;

@@ -16,6 +16,7 @@ import {
 } from "./checker.ts";
 import { checkJournal, checkRedundancy } from "./ending.ts";
 import { checkAssertions, checkEffects, checkProcedures, checkProgress } from "./method.ts";
+import { checkPromises } from "./promises.ts";
 import { checkStillDown } from "./still-down.ts";
 import { checkStranded } from "./stranded.ts";
 
@@ -50,7 +51,7 @@ export function listCheckers(opinions: readonly Opinion[]): readonly Checkers[] 
       procedures: checkProcedures,
     },
     ...opinions.map(({ impactCheckers }) => impactCheckers ?? {}),
-    { assertions: checkAssertions },
+    { assertions: checkAssertions, promises: checkPromises },
   ];
 }
 

@@ -1,26 +1,29 @@
 // Lists a run's caveats: sentences that say where a pass shows less than it suggests. They never
 // change the verdict.
 
+import { describeAlreadyDown } from "../../core/records/down.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { layerTimelines, reachedApplication } from "../layers.ts";
-import { type Evidence, pickTimelines } from "../recovery.ts";
+import { type Evidence } from "../recovery.ts";
 import { undeliveredSamples } from "../samples/trusted-series.ts";
+import type { Collected } from "./collect.ts";
 
 /** A sentence for each measurement that shows less than "passed" suggests. */
 export function listCaveats(evidence: Evidence): readonly Text[] {
-  const dead = pickTimelines(evidence, []).timelines.filter(
-    ({ acksMs, failedDueMs }) => acksMs.length === 0 && failedDueMs.length > 0,
+  return [...undeliveredSamples(evidence), ...noRequestsCaveat(evidence)];
+}
+
+export function describeStateBefore({ entries }: Collected): readonly Text[] {
+  return entries.flatMap(({ type, data }) =>
+    type === "down.before"
+      ? sentence(
+          say`already down before the fault, and not held against the drill: ${describeAlreadyDown(data.found)}`,
+        )
+      : [],
   );
-  return [
-    ...dead.map(
-      ({ series }) => say`Probe "${series.probe}" never succeeded, so it measured nothing.`,
-    ),
-    ...undeliveredSamples(evidence),
-    ...noRequestsCaveat(evidence),
-  ];
 }
 
 function noRequestsCaveat(evidence: Evidence): readonly Text[] {

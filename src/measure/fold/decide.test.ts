@@ -13,7 +13,7 @@ const RELAY_FAILED = { relayFailures: [{ reason: "gone" }] };
 const finds = (verdict: Verdict) => ({ own: () => [{ verdict, text: verdict }] });
 
 function end(opinions: Opinion[], facts: Some<Collected> = {}, more: Some<Closing> = {}) {
-  const lists = { harms: [], faults: [], customers: [], remarks: [], caveats: [] };
+  const lists = { harms: [], unmeasured: [], faults: [], customers: [], remarks: [], caveats: [] };
   const closing = {
     ...lists,
     opinions,

@@ -11,6 +11,7 @@ import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { sentence } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { worstVerdict } from "../checkers/checker.ts";
+import { listUnmeasured } from "../checkers/promises.ts";
 import { appendCredit, nameRecoverer } from "../credit/recoverer.ts";
 import { summarizeCustomers, viewCustomers } from "../customers.ts";
 import { type JudgedRun, listRunFindings } from "../findings/list.ts";
@@ -40,7 +41,7 @@ import { runnerTimelines } from "../samples/trusted-series.ts";
 import { describeUnreadPods } from "../samples/unread-pods.ts";
 import { voidIfStarved } from "../starvation.ts";
 import { lostTime } from "../timeline.ts";
-import { listCaveats, unconfirmedRecoveries } from "./caveats.ts";
+import { describeStateBefore, listCaveats, unconfirmedRecoveries } from "./caveats.ts";
 import { type Collected, collect } from "./collect.ts";
 import { listFindings } from "./findings.ts";
 import { voidIfLapsed } from "./lapsed-timer.ts";
@@ -321,11 +322,13 @@ function gatherFindings(
     ...heartbeatCaveats(collected.leases),
     ...pathCaveats(collected),
   ];
+  const alreadyDown = describeStateBefore(collected);
   const judgeSpec: ObjectiveJudge = (spec, probeNames) =>
     createJudge(collected, { ...evidence, probeNames })(spec);
   const opinions = JUDGES.map((each) => each.assess(collected, evidence, judgeSpec));
   return {
     harms,
+    unmeasured: listUnmeasured(collected, evidence),
     lost: lostSinceFault(measured),
     faults: evidence.windows,
     opinions,
@@ -339,6 +342,7 @@ function gatherFindings(
       ...reachRemarks(collected, evidence),
       ...unconfirmedRecoveries(evidence),
       ...lifelineReasons(evidence),
+      ...alreadyDown,
     ],
     caveats: [
       ...opinions.flatMap((each) => each.caveats ?? []),
@@ -352,6 +356,7 @@ function gatherFindings(
       ...describeUnreadPods(evidence),
       ...lifelineReasons(evidence),
       ...unconfirmedRecoveries(evidence),
+      ...alreadyDown,
     ],
   };
 }

@@ -1,5 +1,6 @@
 // Lists what a run does not show, so that readers needn't guess the limits of its measurements.
 
+import { CLIENT_PATHS } from "../../core/records/client-paths.ts";
 import { declaredProbe } from "../../core/records/customers.ts";
 import type { ObjectiveResult, ProbeSummary } from "../../core/records/record.ts";
 import { recordedProblem } from "../../core/records/recorded.ts";
@@ -34,6 +35,7 @@ export function listLimitations(
           ...effectLimits(collected),
           ...added,
           ...requestLimits(collected),
+          ...turnedOffLimits(collected),
           ...probeLimits(probes, objectives),
           ...samplingLimits(runnerTimelines(rows), relayGaps(collected).length > 0),
           ...dataLimits(collected, opinions),
@@ -53,6 +55,12 @@ function effectLimits(collected: Collected): readonly Text[] {
       (step) =>
         say`Firedrill could not confirm that "${storedEnglish(resolveStepName(step, collected))}" took effect, so what happened afterwards may have other causes.`,
     );
+}
+
+/** The first screen names the clients' paths. These probes are the playbook author's choice. */
+function turnedOffLimits({ run }: Collected): readonly Text[] {
+  const probes = (run.turnedOff ?? []).filter((id) => id !== CLIENT_PATHS);
+  return probes.length === 0 ? [] : [say`The playbook turns off probe ${listNames(probes)}.`];
 }
 
 function requestLimits({ placed }: Collected): readonly Text[] {

@@ -1,12 +1,13 @@
-// Gathers what a run left unchecked, from its probes, its checks and each feature's judge.
+// Gathers what a run left out: the probes that didn't apply or were turned off, and each feature's own.
 
+import { CLIENT_PATHS } from "../../core/records/client-paths.ts";
 import { groupNotChecked, type NotChecked } from "../../core/records/not-checked.ts";
 import type { Opinion } from "../judges/run-judge.ts";
 import type { Collected } from "./collect.ts";
 
 /** Empty for a run that injected nothing, since it has no verdict to qualify. */
 export function gatherNotChecked(
-  { steps, skipped, assertions }: Collected,
+  { run, steps, skipped }: Collected,
   opinions: readonly Opinion[],
 ): readonly NotChecked[] {
   if (steps.length === 0) return [];
@@ -14,7 +15,10 @@ export function gatherNotChecked(
     .filter(({ isUnneeded, lacksKubernetes }) => isUnneeded !== true && lacksKubernetes !== true)
     .map(({ probe }) => probe);
   return groupNotChecked([
-    ...[...opinions, ...assertions].flatMap(({ notChecked = [] }) => notChecked),
-    { kind: "probe", names: probes },
+    ...opinions.flatMap(({ notChecked = [] }) => notChecked),
+    {
+      kind: "probe",
+      names: [...probes, ...(run.turnedOff ?? []).filter((id) => id === CLIENT_PATHS)],
+    },
   ]);
 }

@@ -103,8 +103,14 @@ export function nameProbe(probe: string, naming: ProbeNaming): string {
 
 /** The Service that a probe asks, unless another probe asks it too. */
 export function findOwnSubject(probe: string, { placed = [] }: ProbeNaming): string | null {
-  const subject = placed.find((each) => each.probe === probe)?.subject ?? null;
-  return placed.some((each) => each.subject === subject && each.probe !== probe) ? null : subject;
+  const own = placed.find((each) => each.probe === probe);
+  if (own === undefined) return null;
+  const { subject, node, repeats } = own;
+  const isShared = placed.some(
+    (each) => each.subject === subject && (each.repeats ?? each.probe) !== (repeats ?? probe),
+  );
+  if (isShared) return null;
+  return repeats === undefined ? subject : `${subject} (from ${node})`;
 }
 
 /** Lists up to three quoted names, then the number of others. */

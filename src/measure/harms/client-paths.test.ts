@@ -2,7 +2,12 @@ import { expect, test } from "vitest";
 import { mentions } from "../../../test/support/message-values.ts";
 import { inEnglish, measureCrash, runWith } from "../../../test/support/run-facts.ts";
 import type { ClientPath, PathsChecked } from "../../core/records/client-paths.ts";
-import { describeUndecided, listBrokenPaths, pathCaveats } from "./client-paths.ts";
+import {
+  describeUnanswered,
+  describeUndecided,
+  listBrokenPaths,
+  pathCaveats,
+} from "./client-paths.ts";
 
 const [, EVIDENCE] = measureCrash();
 const path = (name: ClientPath, isStillBroken = false, brokenMs = 7000) => ({
@@ -68,9 +73,13 @@ test.each<[Partial<PathsChecked>, string[]]>([
   [UNKNOWN, ["tokens, Service routes and DNS during the fault"]],
   [{ ...UNKNOWN, working: [path("dns")] }, ["Service routes on n1 and n2 during"]],
   [{ ...UNKNOWN, phase: "after", broken: [path("dns")] }, ["n2 after the drill"]],
-])("paths that were skipped or gave no answer are caveats (%#)", (more, parts) => {
-  const caveats = pathCaveats(runWith({ paths: [checked(more)], skippedPaths: ["IPv6"] }));
-  expect(inEnglish(caveats)).toEqual(
-    ["IPv6", ...parts].map((part) => mentions("Not checked", part)),
-  );
-});
+])(
+  "skipped paths are caveats, and those that gave no answer are not measured (%#)",
+  (more, parts) => {
+    const caveats = pathCaveats(runWith({ paths: [checked(more)], skippedPaths: ["IPv6"] }));
+    expect(inEnglish(caveats)).toEqual([mentions("Not checked", "IPv6")]);
+    expect(inEnglish([describeUnanswered(checked(more)) ?? []].flat())).toEqual(
+      parts.map((part) => mentions("not measured", part)),
+    );
+  },
+);

@@ -117,19 +117,22 @@ export function describeUndecided({
   return { what, neededHoldMs };
 }
 
+/** Null unless the check itself got no answer for some paths. */
+export function describeUnanswered(check: PathsChecked): Text | null {
+  const { phase, unknown, working, broken, undecided } = check;
+  if (unknown.length === 0) return null;
+  const isAll = [...working, ...broken, ...undecided].length === 0;
+  const what = isAll ? say`pods' tokens, Service routes and DNS` : nameAllPaths(unknown);
+  return phase === "after"
+    ? say`not measured: ${say`${what} after the drill, because no answer came`}`
+    : say`not measured: ${say`${what} during the fault, because no answer came`}`;
+}
+
+/** What was left out before the fault, and what a hold could not be expected to show. */
 export function pathCaveats({ paths, skippedPaths }: Collected): readonly Text[] {
-  const unanswered = paths
-    .filter(({ unknown }) => unknown.length > 0)
-    .map(({ phase, unknown, working, broken, undecided }) => {
-      const isAll = [...working, ...broken, ...undecided].length === 0;
-      const what = isAll ? say`pods' tokens, Service routes and DNS` : nameAllPaths(unknown);
-      return phase === "after"
-        ? say`${what} after the drill, because no answer came`
-        : say`${what} during the fault, because no answer came`;
-    });
   return [
-    ...paths.flatMap((check) => describeUndecided(check)?.what ?? []),
-    ...[...skippedPaths, ...unanswered].map((what) => sentence(say`not checked: ${what}`)),
+    ...paths.flatMap((check) => (check.isDue ? [] : (describeUndecided(check)?.what ?? []))),
+    ...skippedPaths.map((what) => sentence(say`not checked: ${what}`)),
   ];
 }
 

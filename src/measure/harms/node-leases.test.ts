@@ -68,7 +68,8 @@ const removed = (count: number) => ({
 test.each<[Partial<LeasesChecked>, string[]]>([
   [{ lost: NODES, leaderless: [gap("scheduler", 1)] }, []],
   [{ undecided }, ["n1 and n2 would keep sending heartbeats: hold it for 45 s"]],
-  [{ undecided, isUnchecked: true }, ["could not check"]],
+  [{ undecided, isUnchecked: true }, []],
+  [{ undecided, isDue: true }, []],
   [
     { leaderless: [OPEN, { ...OPEN, neededHoldMs: 9000 }] },
     ["of kube-scheduler would take over: hold it for 20 s"],

@@ -108,14 +108,12 @@ export function shortHoldCaveats(checks: readonly LeasesChecked[]): readonly Tex
 }
 
 export function heartbeatCaveats(checks: readonly LeasesChecked[]): readonly Text[] {
-  const caveats = [...shortHoldCaveats(checks)];
+  const caveats = [...shortHoldCaveats(checks.filter(({ isDue }) => !isDue))];
   const [removed] = checks.flatMap((check) => check.removed ?? []);
   if (removed !== undefined)
     caveats.push(
       say`Not judged: ${nameNodes(removed)} stopped sending heartbeats while being removed from the cluster.`,
     );
-  if (checks.some(({ isUnchecked }) => isUnchecked))
-    caveats.push(say`Firedrill could not check the heartbeats of all nodes.`);
   return caveats;
 }
 

@@ -14,11 +14,12 @@ export interface Filled {
   readonly probes: readonly string[];
   /** Those of them that the target must support, because a limit rests on them. */
   readonly required: readonly string[];
+  readonly turnedOff: readonly string[];
 }
 
 export function fillDefaults(root: unknown, registry: Registry): Filled {
   const [metadata, spec] = [ownField(root, "metadata"), ownField(root, "spec")];
-  if (!isObject(root) || !isObject(spec)) return { root, probes: [], required: [] };
+  if (!isObject(root) || !isObject(spec)) return { root, probes: [], required: [], turnedOff: [] };
   const drills = listMaps(spec["method"]).flatMap((step) => findDrill(step, registry) ?? []);
   const written = spec["probes"] ?? {};
   const optional = new Set(
@@ -62,6 +63,7 @@ export function fillDefaults(root: unknown, registry: Registry): Filled {
     },
     probes: added.map(([id]) => id),
     required: listNamedProbes(limits.filter((each) => !optional.has(each))),
+    turnedOff: Object.keys(STANDARD_PROBES).filter((id) => ownField(written, id) === false),
   };
 }
 

@@ -5,6 +5,7 @@ import { findEndingStep, isHandedOver } from "../../core/ending-step.ts";
 import { snapshotSources } from "../../core/fields.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import { type ProbeSpec, suppliedProbe } from "../../core/probe.ts";
+import { CLIENT_PATHS } from "../../core/records/client-paths.ts";
 import { ownField, stableStringify } from "../../util/json.ts";
 import { type Filled, STEP_NAMES, takeName, watchesCluster } from "./fill.ts";
 import { KEYS_KEPT, standardChecks } from "./standard.ts";
@@ -13,7 +14,7 @@ type Parts = Omit<Playbook, "file" | "sha256" | "supplied">;
 
 export function offerDefaults<P extends Parts>(
   playbook: P,
-  { root, probes: added, required }: Filled,
+  { root, probes: added, required, turnedOff }: Filled,
   registry: Registry,
 ): P & Pick<Playbook, "supplied"> {
   const spec = ownField(root, "spec");
@@ -34,6 +35,7 @@ export function offerDefaults<P extends Parts>(
   const final = isOff ? [] : [...steadyState, ...(watches && restores ? [KEYS_KEPT] : [])];
   const isOffered = ({ id }: ProbeSpec): boolean => added.includes(id) && !required.includes(id);
   const probes = playbook.probes.filter((probe) => !isOffered(probe));
+  const hasNoPaths = ownField(spec, "clientPaths") !== undefined && !playbook.clientPaths;
   const method = addUndos(playbook, registry);
   const undos = method
     .filter((step) => step.kind === "undo")
@@ -59,6 +61,7 @@ export function offerDefaults<P extends Parts>(
         ...probes.filter(({ id }) => added.includes(id)).map(suppliedProbe),
       ],
       unwatched: [],
+      turnedOff: [...turnedOff, ...(hasNoPaths ? [CLIENT_PATHS] : [])],
     },
   };
 }

@@ -29,8 +29,8 @@ function check(assertion: string, withinS: number, params: Raw = {}): Expectatio
 }
 
 /**
- * Lists the checks that suit these drills. etcd drills leave nodes and workloads alone, so those
- * needn't be healthy for them.
+ * Lists the checks that suit these drills. etcd drills leave nodes and workloads alone, so they
+ * needn't wait for those to settle.
  */
 export function standardChecks(
   drills: readonly Drill[],
@@ -46,7 +46,11 @@ export function standardChecks(
     ...(hitsEtcd && !hasRunbook ? [check("etcd-consistent", 30)] : []),
     check("api-ready", 60),
     ...(hitsKubernetes
-      ? [check("lease-held", 60), check("nodes-ready", 120), check("workloads-available", 120)]
+      ? [
+          check("lease-held", 60),
+          check("nodes-ready", 120, { asBefore: true }),
+          check("workloads-available", 120, { asBefore: true }),
+        ]
       : []),
   ];
 }

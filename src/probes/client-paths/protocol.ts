@@ -15,6 +15,8 @@ export interface Address {
 /** The pod tries only what the question names. */
 export interface PathQuestion {
   readonly servers?: readonly Address[];
+  /** Each of those servers has to accept these, besides the pod's own token. */
+  readonly tokens?: readonly string[] | undefined;
   /** Asks for the API at the address that Kubernetes gives every pod. */
   readonly api?: true;
   readonly route?: Address;

@@ -29,7 +29,8 @@ export interface PodSettings {
 
 export async function tryPaths(question: PathQuestion, pod: PodSettings): Promise<PathReply> {
   const [servers, api, route, name] = await Promise.all([
-    question.servers && Promise.all(question.servers.map((server) => tryToken(server, pod))),
+    question.servers &&
+      Promise.all(question.servers.map((server) => tryTokens(server, question.tokens ?? [], pod))),
     question.api && tryApi(pod),
     question.route && tryRoute(question.route),
     question.name === undefined ? undefined : tryName(question.name, pod),
@@ -37,9 +38,25 @@ export async function tryPaths(question: PathQuestion, pod: PodSettings): Promis
   return { servers, api, route, name };
 }
 
+async function tryTokens(
+  server: Address,
+  others: readonly string[],
+  pod: PodSettings,
+): Promise<PathState> {
+  const states = await Promise.all(
+    [undefined, ...others].map((token) => tryToken(server, pod, token)),
+  );
+  return (["broken", "unknown"] as const).find((bad) => states.includes(bad)) ?? "ok";
+}
+
 /** A 403 comes after authentication, so it shows that the token was accepted. */
-function tryToken(server: Address, { readCredentials, api }: PodSettings): Promise<PathState> {
-  const { token, ca } = readCredentials();
+function tryToken(
+  server: Address,
+  { readCredentials, api }: PodSettings,
+  other?: string,
+): Promise<PathState> {
+  const { token: own, ca } = readCredentials();
+  const token = other ?? own;
   return new Promise((resolve) => {
     const request = httpsGet(
       {

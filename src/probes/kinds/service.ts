@@ -201,7 +201,7 @@ export const service: ProbeKind = defineProbe({
   id: SERVICE_PROBE,
   title: "Requests from inside the cluster",
   summary:
-    "Sends requests to a Service as a client would, through DNS and its ClusterIP, from a pod on a node that the drill doesn't affect. If the drill stops only processes and leaves no other node, the pod runs beside them. The pod keeps measuring while the API is down. Without `service` or `url`, the probe discovers Services itself; if it can't run, it is skipped and the report says that no request was sent.",
+    "Sends requests to a Service as a client would, through DNS and its ClusterIP, from pods on up to three nodes that the drill doesn't affect. If the drill stops only processes and leaves no other node, the pod runs beside them. The pod keeps measuring while the API is down. Without `service` or `url`, the probe discovers Services itself, and is left out if it finds none. A pod that can't start refuses the run.",
   needs: ["kube"],
   rows: "single",
   traits: { measures: "application", sampledBy: "feed", subject: say`application{@subject}` },

@@ -15,7 +15,7 @@ export const workloadReady: ProbeKind = defineProbe({
   id: "workload-ready",
   title: "Workloads ready",
   summary:
-    "Watches Deployments, StatefulSets and DaemonSets, except the run's own. A sample succeeds if each selected workload has its desired pods available, and its controller has observed the latest spec. Without a namespace, a workload that is created during the run counts once it has been ready. It fails if nothing is selected. While the API has been silent for longer than the deadline, the replicas are not measured: they count as neither ready nor missing.",
+    "Watches Deployments, StatefulSets and DaemonSets, except the run's own. A sample succeeds if each selected workload has its desired pods available, and its controller has observed the latest spec. A workload that was short of pods before the first fault needs only those that it had. Without a namespace, a workload that is created during the run counts once it has been ready. It fails if nothing is selected. While the API has been silent for longer than the deadline, the replicas are not measured: they count as neither ready nor missing.",
   needs: ["kube"],
   rows: "single",
   traits: {

@@ -25,7 +25,7 @@ export interface RedundancyState {
   readonly serversReady: readonly boolean[];
   readonly leasesHeld: readonly boolean[];
   readonly nodesReady: number;
-  /** The node count at the first check. */
+  /** The node count at the first check, without those that were already down. */
   readonly nodesExpected: number;
   /** Whether each workload has its desired pods. */
   readonly workloadsHealthy: readonly boolean[];
@@ -57,8 +57,12 @@ export function kubeRedundancyProber(context: SampleContext, open: OpenKube = op
   const workloads = followWorkloads(kube, {
     kinds: WORKLOAD_KINDS,
     silentMs: null,
+    alreadyDown: context.alreadyDown,
   });
-  const nodesAtStart = nodes.first.then(() => nodes.state().size);
+  const unreadyNodes = (context.alreadyDown ?? []).filter(
+    ({ kind, had }) => kind === "nodes" && had === 0,
+  );
+  const nodesAtStart = nodes.first.then(() => nodes.state().size - unreadyNodes.length);
   return {
     sample: async () =>
       await sampleWithin("asking every API server", context, async ({ signal, leftMs }) => {

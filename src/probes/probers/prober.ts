@@ -23,6 +23,7 @@ export interface SampleContext {
   readonly deadlineMs: number;
   readonly expectedVoters: number;
   readonly leaving?: readonly string[] | undefined;
+  readonly alreadyDown?: ProbeSetup["alreadyDown"];
   readonly runId: string;
   /** An etcd key reserved for this row, also usable as a prefix followed by a slash. */
   readonly key: string;

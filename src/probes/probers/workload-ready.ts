@@ -26,7 +26,7 @@ export function workloadReadyProber(
 ): Prober {
   const query = workloadQuery(context.params);
   const kube = open(requireKubeConnection(context));
-  const workloads = followWorkloads(kube, { ...query, silentMs });
+  const workloads = followWorkloads(kube, { ...query, silentMs, alreadyDown: context.alreadyDown });
   return {
     sample: async () =>
       await sampleWithin("the first list of workloads", context, async () => {

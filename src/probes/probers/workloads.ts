@@ -1,8 +1,9 @@
 // Tracks which workloads have their desired pods.
 import type { KubeClient } from "../../core/kube/client.ts";
-import type { Pod, Workload } from "../../core/kube/objects.ts";
+import { objectName, type Pod, type Workload } from "../../core/kube/objects.ts";
 import { isPodHealthy } from "../../core/kube/pod-status.ts";
 import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
+import { capByBefore, findAlreadyDown } from "../../core/kube/state-before.ts";
 import {
   capByReadyPods,
   countReadyPods,
@@ -13,10 +14,12 @@ import {
   type WorkloadQuery,
   type WorkloadStatus,
 } from "../../core/kube/workload-status.ts";
+import type { AlreadyDown } from "../../core/records/down.ts";
 import { follow } from "./follow.ts";
 
 export interface WorkloadSelection extends WorkloadQuery {
   readonly silentMs: number | null;
+  readonly alreadyDown?: readonly AlreadyDown[] | undefined;
 }
 
 interface Health {
@@ -33,10 +36,10 @@ export interface Workloads extends Disposable {
 
 /**
  * Follows the selected workloads with one watch per kind, plus their pods if a namespace is given.
- * The run's own workloads are excluded.
+ * The run's own workloads are excluded, and one that was already down needs only the pods it had.
  */
 export function followWorkloads(kube: KubeClient, selection: WorkloadSelection): Workloads {
-  const { kinds, namespace, name, silentMs } = selection;
+  const { kinds, namespace, name, silentMs, alreadyDown } = selection;
   const query = {
     ...(namespace === undefined ? {} : { namespace }),
     ...(name === undefined ? {} : { fieldSelector: `metadata.name=${name}` }),
@@ -45,8 +48,12 @@ export function followWorkloads(kube: KubeClient, selection: WorkloadSelection):
     follow<Workload, WorkloadStatus>(kube, {
       resource,
       query,
-      keep: (object) =>
-        isFiredrillObject(object) ? undefined : readWorkloadStatus(resource, object),
+      keep: (object) => {
+        const was = findAlreadyDown(alreadyDown, resource, objectName(object));
+        return isFiredrillObject(object) || was?.had === 0
+          ? undefined
+          : capByBefore(readWorkloadStatus(resource, object), was);
+      },
       silentMs,
     }),
   );

@@ -6,8 +6,10 @@ import type { TeamRequests } from "../../core/application/team-requests.ts";
 import type { ByWorkload } from "../../core/application/workload-settings.ts";
 import { createError, type FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
+import { countStopped, mayCrashAgain } from "../../core/kube/containers/crash-loop.ts";
 import { labelsText, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
-import { isPodHealthy } from "../../core/kube/pod-status.ts";
+import { podOwnerName } from "../../core/kube/pod-owner.ts";
+import { isLive, isPodHealthy } from "../../core/kube/pod-status.ts";
 import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
 import { isSystemNamespace } from "../../core/kube/workload-status.ts";
 import { featureRequestFinders } from "../../features/joined/request-finders.ts";
@@ -52,8 +54,8 @@ const PAGE_SETTINGS = [
 ] as const;
 
 /**
- * Lists what the probe asks, and what it leaves out. `hit` holds the nodes that the drill breaks.
- * Services with pods on them come first.
+ * Lists what the probe asks, and what it leaves out. `hit` holds the nodes and workloads that the
+ * drill breaks. Services with such pods come first.
  */
 export async function findDestinations(
   kube: Lister,
@@ -98,20 +100,30 @@ export async function findDestinations(
     )
     .toSorted((a, b) => (objectName(a) < objectName(b) ? -1 : 1));
   const examined = await mapAtOnce(services.slice(0, MAX_EXAMINED), 4, async (service) => {
-    const pods = await readyPods(kube, service, params.selector, signal);
+    const live = await livePods(kube, service, params.selector, signal);
+    const pods = live.filter(isPodHealthy);
     const destination =
       pods.length === 0 ? null : harmlessRequest(service, clientPorts(service), pods, params);
     // Clients of a headless Service choose a pod themselves, in a way that a probe can't reproduce.
     if (destination === null || service.spec?.clusterIP === "None") return [];
-    const isHit = pods.some(({ spec }) => hit.has(spec?.nodeName ?? ""));
+    const isHit = pods.some(
+      (pod) => hit.has(pod.spec?.nodeName ?? "") || hit.has(podOwnerName(pod)),
+    );
+    const isCrashing = !isHit && live.some((pod) => countStopped(pod) > 0 || mayCrashAgain(pod));
     return [
       {
         destination: {
           ...destination,
           frontPage: findFrontPage(destination, clientPorts(service), pods),
+          isHit,
         },
         isHit,
-        objection: findObjection(service, tcpPorts(service), pods, destination),
+        objection: isCrashing
+          ? createError(
+              "NOTHING_PICKED",
+              say`a pod of Service "${objectName(service)}" already keeps crashing`,
+            )
+          : findObjection(service, tcpPorts(service), pods, destination),
       },
     ];
   });
@@ -166,7 +178,9 @@ async function findNamed(
       ? clientPorts(service)
       : tcpPorts(service).filter((each) => port === each.name || port === String(each.port));
   const hasSelector = selectorText(service) !== "";
-  const pods = hasSelector ? await readyPods(kube, service, undefined, signal) : [];
+  const pods = hasSelector
+    ? (await livePods(kube, service, undefined, signal)).filter(isPodHealthy)
+    : [];
   if (hasSelector && pods.length === 0)
     throw createError(
       "NOTHING_PICKED",
@@ -199,7 +213,7 @@ function selectorText({ spec }: Service): string {
   return labelsText(spec?.selector);
 }
 
-async function readyPods(
+async function livePods(
   kube: Lister,
   service: Service,
   selector: string | undefined,
@@ -213,5 +227,5 @@ async function readyPods(
     { namespace: service.metadata.namespace ?? "", labelSelector },
     signal,
   );
-  return items.filter(isPodHealthy);
+  return items.filter(isLive);
 }

@@ -9,7 +9,7 @@ import { bestEffort } from "../../util/attempt.ts";
 import { probeImage, serviceParams } from "../kinds/service.ts";
 import type { ProbeSetup } from "../protocol.ts";
 import { type AgentLink, openLink } from "./link.ts";
-import { awaitPod, createPod, type Place, type PodRequest } from "./pod.ts";
+import { awaitPod, createPod, type Place, type PodRequest, requireStarted } from "./pod.ts";
 import { AGENT_PORT, type AgentPod } from "./protocol.ts";
 import type { Destination } from "./requests.ts";
 import { buildCandidates, type Failing, tryDestination } from "./try-destination.ts";
@@ -40,7 +40,7 @@ export interface Placing {
 
 export interface Placement {
   readonly working: readonly WorkingProbe[];
-  readonly failing: readonly Failing[];
+  readonly failing: readonly (Failing & { readonly node: string })[];
 }
 
 export async function placeProbe(placing: Placing, signal: AbortSignal): Promise<Placement> {
@@ -56,41 +56,45 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
   const linkTo = (pod: AgentPod): AgentLink =>
     openLink((within) => forwarder.dialPod(pod.namespace, pod.name, AGENT_PORT, within), pod.token);
   const providePod: PodProvider = placing.providePod ?? createPod;
-  const pods: (readonly [AgentPod, Place])[] = [];
-  const working: WorkingProbe[] = [];
-  const failing: Failing[] = [];
+  const pods: AgentPod[] = [];
+  const placeOne = async (place: Place): Promise<Placement> => {
+    const pod = await providePod(kube, { runId, params, place, silenceMs }, signal, linkTo);
+    pods.push(pod);
+    using first = linkTo(pod);
+    const running = await awaitPod(
+      kube,
+      pod,
+      probeImage(params),
+      (within) => first.ask({ op: "clock" }, within),
+      signal,
+    );
+    const trying = { ...placing, openLink: () => linkTo(pod), isMeshed: isMeshed(running) };
+    const tried = await Promise.all([
+      ...candidates.map((each) => tryDestination(each, trying, signal)),
+      ...byWorkload.map((own) => tryTeamRequests(own, trying, signal)),
+    ]);
+    const node = running.spec?.nodeName ?? "";
+    return {
+      failing: tried.flat().flatMap((each) => ("why" in each ? { ...each, node } : [])),
+      working: tried.flat().flatMap((chosen) => {
+        if ("why" in chosen) return [];
+        const { spec, placed } = describeWorkingProbe(placing, chosen, { node, zone: place.zone });
+        return { spec: { ...spec, params: { ...spec.params, pod, job: spec.id } }, placed };
+      }),
+    };
+  };
+  let working: readonly WorkingProbe[] = [];
   try {
-    for (const place of places)
-      pods.push([
-        await providePod(kube, { runId, params, place, silenceMs }, signal, linkTo),
-        place,
-      ]);
-    for (const [pod, { zone }] of pods) {
-      using first = linkTo(pod);
-      const running = await awaitPod(
-        kube,
-        pod,
-        probeImage(params),
-        (within) => first.ask({ op: "clock" }, within),
-        signal,
-      );
-      const trying = { ...placing, openLink: () => linkTo(pod), isMeshed: isMeshed(running) };
-      const tried = await Promise.all([
-        ...candidates.map((each) => tryDestination(each, trying, signal)),
-        ...byWorkload.map((own) => tryTeamRequests(own, trying, signal)),
-      ]);
-      const node = running.spec?.nodeName ?? "";
-      failing.push(...tried.flat().filter((each) => "why" in each));
-      for (const chosen of tried.flat().filter((each) => "settings" in each)) {
-        const { spec, placed } = describeWorkingProbe(placing, chosen, { node, zone });
-        working.push({ spec: { ...spec, params: { ...spec.params, pod, job: spec.id } }, placed });
-      }
-    }
-    return { working, failing };
+    const results = await Promise.allSettled(places.map(placeOne));
+    // No pod can stand in for that of another zone.
+    const byZone = Map.groupBy(results, (_, index) => places[index]?.zone);
+    const placements = [...byZone.values()].flatMap(requireStarted);
+    working = placements.flatMap((each) => each.working);
+    return { working, failing: placements.flatMap((each) => each.failing) };
   } finally {
     // The run's clean-up removes those that this misses.
-    for (const [pod] of pods.filter(
-      ([each]) => !working.some(({ spec }) => spec.params["pod"] === each),
+    for (const pod of pods.filter(
+      (each) => !working.some(({ spec }) => spec.params["pod"] === each),
     ))
       await bestEffort(
         kube.remove("pods", pod.name, { namespace: pod.namespace, gracePeriodSeconds: 0 }, signal),

@@ -1,14 +1,16 @@
 // Placement, manifest and start-up diagnosis of the probing pod.
 
 import { readFileSync } from "node:fs";
-import { createError, errorSummary } from "../../core/errors.ts";
+import { createError, errorSummary, FiredrillError } from "../../core/errors.ts";
 import { canaryMeta, canarySettings, restrictedPod } from "../../core/kube/canary/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isStartFailure } from "../../core/kube/containers/container-failure.ts";
 import { isImageFailure } from "../../core/kube/containers/image-failure.ts";
-import { isNodeReady } from "../../core/kube/node-status.ts";
+import { isNodeReady, isSimulated } from "../../core/kube/node-status.ts";
 import {
+  eventTimeMs,
   findCondition,
+  type KubeEvent,
   type KubeObject,
   type Node,
   objectName,
@@ -23,6 +25,7 @@ import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { pollReads, waitedInVain } from "../../core/patient-read.ts";
 import { repellingTaints } from "../../core/target/obstacles.ts";
 import { say, type Text } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -50,6 +53,26 @@ export interface Place {
   /** Null means any zone. */
   readonly zone: string | null;
   readonly nodes: readonly string[];
+  /** Only simulated nodes are left, so a pod there sends nothing. */
+  readonly isSimulated?: true;
+}
+
+/** The pod's nodes are full. That is no fault of theirs, and a pod elsewhere can stand in. */
+export class NoRoomError extends FiredrillError {}
+
+/**
+ * Returns the pods that started. Throws if one can't start for another reason than a full node, or
+ * if none did. Takes settled results, so that no pod can be created after the run's clean-up.
+ */
+export function requireStarted<T>(results: readonly PromiseSettledResult<T>[]): readonly T[] {
+  const started = results.flatMap((each) => (each.status === "fulfilled" ? [each.value] : []));
+  for (const each of results)
+    if (
+      each.status === "rejected" &&
+      (started.length === 0 || !(each.reason instanceof NoRoomError))
+    )
+      throw each.reason;
+  return started;
 }
 
 /** A client whose probing pods go to `namespace`, if one is given. */
@@ -81,13 +104,15 @@ export async function findPlaces(
       say`no node outside the drill's blast radius can run the probing pod`,
       say`add a node, or add tolerations for an existing node's taints in spec.canaries`,
     );
-  const byZone = Map.groupBy(spared, ({ metadata }) =>
+  const real = spared.filter((node) => !isSimulated(node));
+  const byZone = Map.groupBy(real.length > 0 ? real : spared, ({ metadata }) =>
     zones === "each" ? (metadata.labels?.[ZONE_LABEL] ?? null) : null,
   );
   return [...byZone].map(([zone, nodes]) => {
     const preferred = nodes.filter((node) => hasLabel(node, preferNodes));
     const chosen = preferred.length > 0 ? preferred : nodes;
-    return { zone, nodes: chosen.slice(0, MAX_NODES).map(({ metadata }) => metadata.name) };
+    const names = chosen.slice(0, MAX_NODES).map(({ metadata }) => metadata.name);
+    return { zone, nodes: names, ...(real.length === 0 && { isSimulated: true }) };
   });
 }
 
@@ -127,6 +152,8 @@ export interface PodRequest {
   readonly place: Place;
   /** The pod stops sending when it has not heard from the runner for this long. */
   readonly silenceMs: number;
+  /** Only asks whether the cluster would admit the pod. */
+  readonly dryRun?: true;
   /** Runs in place of the probing agent, with the same arguments. */
   readonly program?: { readonly file: string; readonly resources: typeof RESOURCES };
   /** Overrides for a pod whose image has no Node. */
@@ -160,7 +187,7 @@ export async function createPod(
     kube.create(
       "pods",
       podManifest(kube, request, pod, program, hasUser),
-      { namespace },
+      { namespace, ...(request.dryRun && { dryRun: true }) },
       limit.signal,
     );
   await create(true)
@@ -240,7 +267,7 @@ function podManifest(
 
 /** Returns the pod once `answers` succeeds. `diagnose` may throw a more exact error first. */
 export async function awaitPod(
-  kube: Pick<KubeClient, "get">,
+  kube: Pick<KubeClient, "get" | "list">,
   { namespace, name }: AgentPod,
   image: string,
   answers: (signal: AbortSignal) => Promise<unknown>,
@@ -251,6 +278,7 @@ export async function awaitPod(
 
   let last: Text = say`no reason given`;
   let unschedulable = 0;
+  let node: string | undefined;
   const checkPod = async (): Promise<Pod | undefined> => {
     const pod = await kube.get<Pod>("pods", name, { namespace }, limit.signal);
     if (pod === null)
@@ -260,6 +288,7 @@ export async function awaitPod(
         say`see the events of namespace "${namespace}"`,
       );
     diagnose?.(pod);
+    node = pod.spec?.nodeName;
     const { waitingReason, isRunning } = checkContainer(pod, image);
     const scheduled = findCondition(pod, "PodScheduled");
     last = pod.status?.message ?? scheduled?.message ?? waitingReason ?? last;
@@ -267,7 +296,7 @@ export async function awaitPod(
       hasPodFailed(pod) ||
       (scheduled?.status === "False" && ++unschedulable * everyMs > UNSCHEDULABLE_AFTER_MS)
     )
-      throw createError(
+      throw new NoRoomError(
         "CANARY_REFUSED",
         say`no unaffected node has room for the probing pod: ${last}`,
         say`free up 20m CPU and 64 MiB of memory on a node that the drill does not affect`,
@@ -281,13 +310,28 @@ export async function awaitPod(
       return undefined;
     }
   };
-  return await pollReads(checkPod, { everyMs, signal: limit.signal }).catch((error: unknown) => {
-    if (!waitedInVain(limit, error)) throw error;
-    throw createError(
-      "TIMED_OUT",
-      say`the probing pod did not answer within ${formatDuration(STARTS_WITHIN_MS)}: ${last}`,
-    );
-  });
+  return await pollReads(checkPod, { everyMs, signal: limit.signal }).catch(
+    async (error: unknown) => {
+      if (!waitedInVain(limit, error)) throw error;
+      const warning = await orUnknown(readWarning(kube, { namespace, name }, signal));
+      const why = node === undefined ? last : say`${warning ?? last} (on ${node})`;
+      throw createError(
+        "TIMED_OUT",
+        say`the probing pod did not answer within ${formatDuration(STARTS_WITHIN_MS)}: ${why}`,
+      );
+    },
+  );
+}
+
+/** The kubelet's reason for a pod that it can't set up is only in an event. */
+async function readWarning(
+  kube: Pick<KubeClient, "list">,
+  { namespace, name }: Pick<AgentPod, "namespace" | "name">,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const fieldSelector = `type=Warning,involvedObject.name=${name}`;
+  const { items } = await kube.list<KubeEvent>("events", { namespace, fieldSelector }, signal);
+  return items.toSorted((a, b) => eventTimeMs(b) - eventTimeMs(a))[0]?.message;
 }
 
 /** The state of the pod's container. Throws if it will never start. */

@@ -33,6 +33,8 @@ export interface Destination {
   readonly workloads?: readonly string[];
   /** The request enters through an Ingress or HTTPRoute. */
   readonly route?: Route;
+  /** The drill takes some of its pods. Only known for a Service that was discovered. */
+  readonly isHit?: boolean;
   /** Only onlookers are behind it, so no objective binds its probe. */
   readonly isOnlooker?: boolean;
   /** Set if the team named the page: the request without that, to send beside a slow page. */

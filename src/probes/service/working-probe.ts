@@ -67,3 +67,15 @@ export function describeWorkingProbe(
     },
   };
 }
+
+/** Gives a request that an earlier pod sends too an id of its own, which ends in its node. */
+export function nameRepeats(working: readonly WorkingProbe[]): readonly WorkingProbe[] {
+  return working.map(({ spec, placed }, index) => {
+    if (working.findIndex((each) => each.spec.id === spec.id) === index) return { spec, placed };
+    const id = `${spec.id}@${placed.node}`;
+    return {
+      spec: { ...spec, id, params: { ...spec.params, job: id } },
+      placed: { ...placed, probe: id, repeats: spec.id },
+    };
+  });
+}

@@ -4,6 +4,7 @@ import { recordedLimits } from "../../core/limits.ts";
 import { isLastingChange } from "../../core/operations/index.ts";
 import type { AlarmSeen } from "../../core/records/alarm.ts";
 import { declaredProbe } from "../../core/records/customers.ts";
+import { describeAlreadyDown } from "../../core/records/down.ts";
 import type { EventOf, EventType, RunEvent } from "../../core/records/event.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { harmfulResidue } from "../../core/target/target.ts";
@@ -229,6 +230,10 @@ const EVENT_LINES: { readonly [T in RemainingEvent]: Describe<T> | null } = {
     data.hadFired ? { kind: "warn", text: say`the auto-undo timer had already fired` } : null,
   "target.facts": ({ data }) =>
     data.limits.length === 0 ? null : { kind: "warn", text: joinTexts(recordedLimits(data), ";") },
+  "down.before": ({ data }) => ({
+    kind: "warn",
+    text: say`already down before the fault, and not held against the drill: ${describeAlreadyDown(data.found)}`,
+  }),
   "probe.placed": ({ data }) => ({
     kind: "detail",
     text: say`${declaredProbe(data.probe)}: ${data.request} from a pod on ${data.node}`,

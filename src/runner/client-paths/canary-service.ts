@@ -1,6 +1,6 @@
 // Creates and changes a test Service, through which Firedrill's client pods check that routes and
-// DNS follow a change. A change needs only the API and the component under test, because a new port
-// needs no new endpoints.
+// DNS follow a change. A new port needs only the API and the component under test. A new name for
+// that port needs new endpoints too.
 
 import { canaryMeta } from "../../core/kube/canary/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
@@ -13,10 +13,11 @@ const FIRST_PORT = 20_000;
 const NAMED_PORT = 9;
 const WRITE_MS = 2000;
 
-/** Both count up, so that neither a restore nor a cache can supply an old answer. */
+/** All count up, so that neither a restore nor a cache can supply an old answer. */
 export interface Version {
   readonly route: number;
   readonly name: number;
+  readonly endpoints: number;
 }
 
 export interface CanaryService {
@@ -48,7 +49,7 @@ export async function createCanaryService(
     metadata: { ...canaryMeta(kube, name, runId), ownerReferences },
     spec: {
       selector,
-      ports: listPorts({ route: 0, name: 0 }),
+      ports: listPorts({ route: 0, name: 0, endpoints: 0 }),
       publishNotReadyAddresses: true,
       // Each pod reaches itself, so another node's fault can't fail its request.
       internalTrafficPolicy: "Local",
@@ -72,9 +73,9 @@ export async function createCanaryService(
 }
 
 /** DNS publishes an SRV record for each port's name. */
-function listPorts({ route, name }: Version) {
+function listPorts({ route, name, endpoints }: Version) {
   return [
-    { name: "http", port: FIRST_PORT + route, targetPort: PAGE_PORT },
+    { name: `http-${endpoints}`, port: FIRST_PORT + route, targetPort: PAGE_PORT },
     { name: `n${name}`, port: NAMED_PORT, targetPort: PAGE_PORT },
   ];
 }

@@ -5,23 +5,17 @@ import { canarySettings } from "../../core/kube/canary/canaries.ts";
 import { type KubeClient, runLabel } from "../../core/kube/client.ts";
 import type { PathsChecked } from "../../core/records/client-paths.ts";
 import { type ClientPod, startClientPod } from "../../probes/client-paths/pod.ts";
-import type { PathState } from "../../probes/client-paths/protocol.ts";
-import { joinNames } from "../../text/lists.ts";
-import { messageText, say, type Text } from "../../text/say.ts";
+import type { PathQuestion, PathState } from "../../probes/client-paths/protocol.ts";
+import { requireStarted } from "../../probes/service/pod.ts";
 import { orUnknown } from "../../util/attempt.ts";
-import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import { monoMs, sleep } from "../../util/clock.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
-import type { ServiceContext } from "../measuring/service-probes.ts";
+import { noPods, type ServiceContext } from "../measuring/service-probes.ts";
 import { type CanaryService, createCanaryService } from "./canary-service.ts";
 import { noteReading, type PathCheck } from "./checks.ts";
-import {
-  type ApiServer,
-  CONTROL_PLANE_TOLERATIONS,
-  explainFailure,
-  type Survey,
-} from "./survey.ts";
+import { requestTokens } from "./new-tokens.ts";
+import { type ApiServer, CONTROL_PLANE_TOLERATIONS, type Survey } from "./survey.ts";
 
-const START_MS = 60_000;
 /** Added to the run's limit, for the checks that follow its undo. */
 const SILENCE_MS = 900_000;
 /** The time that a change has to reach the nodes before they are asked. */
@@ -48,28 +42,26 @@ export interface Starting extends ServiceContext {
   readonly kube: KubeClient;
   readonly survey: Survey;
   readonly instruments: ResourceStack;
-  readonly onUnchecked: (why: Text) => void;
 }
 
-/** Starts the pods and their Service. Null if no pod started. */
-export async function startClients(
-  starting: Starting,
-  signal: AbortSignal,
-): Promise<Clients | null> {
+/** Starts the pods and their Service. A node that is full gets no pod. */
+export async function startClients(starting: Starting, signal: AbortSignal): Promise<Clients> {
   const { kube, runId, survey } = starting;
   const labels = { "firedrill.dev/client": runLabel(runId) };
   const pods = await startPods(starting, labels, signal);
   const [first, ...others] = pods;
-  if (first === undefined) return null;
+  if (first === undefined) throw noPods();
   const service = await createCanaryService(kube, runId, [first, ...others], labels, signal);
   return {
     nodes: pods.map(({ node }) => node),
-    follow: createFollower(service, pods, survey.servers),
+    follow: createFollower(service, pods, survey.servers, (within) =>
+      requestTokens(kube, first, within),
+    ),
   };
 }
 
 async function startPods(
-  { playbook, target, adapters, runId, kube, survey, instruments, onUnchecked }: Starting,
+  { playbook, target, adapters, runId, kube, survey, instruments }: Starting,
   labels: Readonly<Record<string, string>>,
   signal: AbortSignal,
 ): Promise<readonly ClientPod[]> {
@@ -86,33 +78,23 @@ async function startPods(
     silenceMs: playbook.guards.maxDurationMs + SILENCE_MS,
   };
   const start = adapters?.startClientPod ?? startClientPod;
-  using limit = deadline(say`starting the probing pod`, START_MS, signal);
-  // All must settle first, or a pod could be created after the run's clean-up.
-  const results = await Promise.allSettled(
-    survey.nodes.map(async (node) =>
-      instruments.use(await start({ ...request, node }, limit.signal)),
-    ),
+  const starts = survey.nodes.map(async (node) =>
+    instruments.use(await start({ ...request, node }, signal)),
   );
-  const failures = results.flatMap((result, index) =>
-    result.status === "rejected"
-      ? [{ node: survey.nodes[index] ?? "", why: explainFailure(result.reason, signal) }]
-      : [],
-  );
-  for (const same of Map.groupBy(failures, ({ why }) => messageText(why)).values()) {
-    const nodes = joinNames(same.map(({ node }) => node));
-    onUnchecked(say`pods' tokens, Service routes and DNS on ${nodes}: ${same[0]?.why ?? ""}`);
-  }
-  return results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
+  return requireStarted(await Promise.allSettled(starts));
 }
 
 function createFollower(
   service: CanaryService,
   pods: readonly ClientPod[],
   servers: readonly ApiServer[],
+  readNewTokens: (signal: AbortSignal) => Promise<readonly string[]>,
 ): Clients["follow"] {
-  const version = { route: 0, name: 0 };
+  const version = { route: 0, name: 0, endpoints: 0 };
   return async (checks, phase, goesOn, signal) => {
     version.route += 1;
+    // New endpoints need a controller manager, whose takeover a fault may delay.
+    if (phase !== "fault") version.endpoints += 1;
     const open = new Set(checks);
     const listOpen = (): readonly PathCheck[] => [...open];
     /** Time counts only while the API takes the change. */
@@ -120,7 +102,12 @@ function createFollower(
     while (listOpen().length > 0 && goesOn()) {
       // DNS caches the answer that a name doesn't exist, so each try needs a new one.
       if (listOpen().some(({ path }) => path === "dns")) version.name += 1;
-      const changed = await orUnknown(service.change({ ...version }, signal));
+      // The baseline shows whether the pods' own tokens work at all.
+      const needsTokens = phase !== "baseline" && listOpen().some(({ path }) => path === "token");
+      const [changed, tokens] = await Promise.all([
+        orUnknown(service.change({ ...version }, signal)),
+        needsTokens ? readNewTokens(signal) : undefined,
+      ]);
       const fromMs: number = countedUntilMs ?? monoMs();
       await sleep(countedUntilMs === null ? SETTLE_MS.first : SETTLE_MS.later, signal);
       countedUntilMs = changed === null ? null : monoMs();
@@ -128,8 +115,10 @@ function createFollower(
       const spanMs = Math.min(monoMs() - fromMs, MAX_SPAN_MS);
       await Promise.all(
         pods.map(async (pod) => {
-          const own = listOpen().filter(({ node }) => node === pod.node);
-          const readings = await askPod(pod, own, servers, changed, signal);
+          const own = listOpen().filter(
+            ({ node, path }) => node === pod.node && (path !== "token" || tokens?.length !== 0),
+          );
+          const readings = await askPod(pod, own, servers, { ...changed, tokens }, signal);
           if (signal.aborted) return;
           for (const [check, state] of readings) {
             // After the undo every API server is due, so one that a pod can't reach is broken.
@@ -148,7 +137,11 @@ async function askPod(
   pod: ClientPod,
   checks: readonly PathCheck[],
   all: readonly ApiServer[],
-  { route, name }: Awaited<ReturnType<CanaryService["change"]>>,
+  {
+    route,
+    name,
+    tokens,
+  }: Awaited<ReturnType<CanaryService["change"]>> & Pick<PathQuestion, "tokens">,
   signal: AbortSignal,
 ): Promise<readonly (readonly [PathCheck, PathState])[]> {
   if (checks.length === 0) return [];
@@ -157,6 +150,7 @@ async function askPod(
   );
   const question = {
     servers: servers.map(({ host, port }) => ({ host, port })),
+    tokens,
     ...(checks.some(({ path }) => path === "api") && { api: true as const }),
     ...(checks.some(({ path }) => path === "route") && { route }),
     ...(checks.some(({ path }) => path === "dns") && { name }),

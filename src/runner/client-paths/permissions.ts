@@ -19,6 +19,13 @@ export function clientPathPermissions({
       purpose: say`see whether nodes and DNS follow a canary Service`,
     },
     {
+      verbs: ["create"],
+      on: "serviceaccounts/token",
+      namespace: PROBES_NAMESPACE,
+      name: "default",
+      purpose: say`see whether the API servers accept each other's new tokens`,
+    },
+    {
       verbs: ["get"],
       on: "endpointslices",
       namespace: "default",

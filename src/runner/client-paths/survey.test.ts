@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { createError } from "../../core/errors.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
-import { messageText, say } from "../../text/say.ts";
+import { say } from "../../text/say.ts";
 import type { ServiceContext } from "../measuring/service-probes.ts";
-import { explainFailure, previewClientPaths, surveyCluster } from "./survey.ts";
+import { previewClientPaths, refusePaths, surveyCluster } from "./survey.ts";
 
 const { signal } = new AbortController();
 
@@ -22,6 +22,8 @@ function cluster(nodes: KubeObject[], { seed = 1, target = {}, playbook = {} } =
     target: { type: "cluster", kube, ...target },
     plan: { seed, steps: [{}, { nodesDown: ["victim"] }] },
     playbook: {
+      parameters: {},
+      probes: [],
       clientPaths: { image: "node:24" },
       canaries: { namespace: null, tolerations: [{ key: "team", operator: "Exists" }] },
       ...playbook,
@@ -64,7 +66,7 @@ test.each<[string, Partial<Record<string, object>>, "gets a pod" | "is listed" |
 test("the seed picks ten nodes of a large cluster, whatever their order", async () => {
   const nodes = Array.from({ length: 20 }, (_, index) => node(`n${index}`));
   const pick = async (all: KubeObject[], seed: number) =>
-    (await cluster(all, { seed }).survey()).nodes;
+    (await cluster(all, { seed }).survey())?.nodes ?? [];
   const first = await pick(nodes, 1);
   expect(first).toHaveLength(10);
   expect(first).toEqual(first.toSorted());
@@ -79,10 +81,10 @@ test("an API server is named for its node, or else for its address", async () =>
   const endpoints = [{ addresses: ["192.0.2.1"] }, { addresses: ["192.0.2.2"] }];
   for (const slice of [{ endpoints }, { endpoints, ports: [] }, { ports: [{ port: 6443 }] }]) {
     kube.put("endpointslices", { metadata, ...slice });
-    expect((await survey()).servers).toEqual([]);
+    expect((await survey())?.servers).toEqual([]);
   }
   kube.put("endpointslices", { metadata, endpoints, ports: [{ port: 6443 }] } as KubeObject);
-  expect((await survey()).servers).toEqual([
+  expect((await survey())?.servers).toEqual([
     { name: "victim", host: "192.0.2.1", port: 6443 },
     { name: "192.0.2.2", host: "192.0.2.2", port: 6443 },
   ]);
@@ -113,9 +115,16 @@ test.each([
   );
 });
 
+test("the plan refuses a cluster whose real nodes take no pod, and names the switch", async () => {
+  const { context } = cluster([node("a", tainted("gpu"))]);
+  expect(await previewClientPaths(context, signal)).toMatchObject([
+    { ok: false, detail: expect.stringContaining("clientPaths: { enabled: false }") },
+  ]);
+});
+
 test("a bug or a stop is not explained away", () => {
-  const [known, bug] = [createError("NOTHING_PICKED", say`no node`), new Error("a bug")];
-  expect(messageText(explainFailure(known, signal))).toBe("no node");
-  expect(() => explainFailure(bug, signal)).toThrow(bug);
-  expect(() => explainFailure(known, AbortSignal.abort(new Error("stopped")))).toThrow("stopped");
+  const [{ context }, bug] = [cluster([]), new Error("a bug")];
+  const known = createError("NOTHING_PICKED", say`no node`);
+  expect(() => refusePaths(context, bug, signal)).toThrow(bug);
+  expect(() => refusePaths(context, known, AbortSignal.abort(new Error("stop")))).toThrow("stop");
 });

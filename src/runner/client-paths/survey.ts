@@ -1,7 +1,7 @@
 // Chooses the nodes and API servers on which a run checks its client paths: pods' tokens, the API,
 // Service routes and DNS. It only reads.
 
-import { createError, errorAndAdvice, FiredrillError } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isNodeReady, isSimulated } from "../../core/kube/node-status.ts";
 import type { EndpointSlice, Node } from "../../core/kube/objects.ts";
@@ -11,11 +11,11 @@ import { repellingTaints } from "../../core/target/obstacles.ts";
 import type { Address } from "../../probes/client-paths/protocol.ts";
 import { probeImage, serviceParams } from "../../probes/kinds/service.ts";
 import { joinNames } from "../../text/lists.ts";
-import { say, type Text } from "../../text/say.ts";
-import { DeadlineError } from "../../util/clock.ts";
+import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import type { GuardFinding } from "../guards/finding.ts";
-import { runsRealPods, type ServiceContext } from "../measuring/service-probes.ts";
+import { refusePods } from "../measuring/refuse-pods.ts";
+import { noPods, runsRealPods, type ServiceContext } from "../measuring/service-probes.ts";
 
 const MAX_NODES = 10;
 
@@ -49,13 +49,14 @@ export function findCheckedCluster({
   return playbook.clientPaths !== undefined && runsRealPods(target) ? target.kube : null;
 }
 
-/** Picks the nodes and API servers. Throws if nothing can be checked. */
+/** Picks the nodes and API servers. Null if every node is simulated. Throws if none takes a pod. */
 export async function surveyCluster(
   { playbook, plan }: ServiceContext,
   kube: KubeClient,
   signal: AbortSignal,
-): Promise<Survey> {
+): Promise<Survey | null> {
   const { items } = await patientKube(kube).list<Node>("nodes", { cached: true }, signal);
+  if (items.every(isSimulated)) return null;
   const down = new Set(plan.steps.flatMap(({ nodesDown = [] }) => nodesDown));
   const real = items.filter((node) => !isSimulated(node) && !down.has(node.metadata.name));
   const tolerations = [...CONTROL_PLANE_TOLERATIONS, ...(playbook.canaries.tolerations ?? [])];
@@ -112,15 +113,7 @@ async function listApiServers(
     });
 }
 
-/** Why something could not be set up. Throws for a bug, and if the run was stopped. */
-export function explainFailure(error: unknown, signal: AbortSignal): Text {
-  signal.throwIfAborted();
-  if (error instanceof DeadlineError) return error.said;
-  if (error instanceof FiredrillError) return errorAndAdvice(error);
-  throw error;
-}
-
-/** For the plan: what the check will create. It refuses no run. */
+/** For the plan: what the check will create, or why it can't work. */
 export async function previewClientPaths(
   context: ServiceContext,
   signal: AbortSignal,
@@ -128,11 +121,27 @@ export async function previewClientPaths(
   const kube = findCheckedCluster(context);
   if (kube === null) return [];
   const image = probeImage(serviceParams.parse({ image: context.playbook.clientPaths?.image }));
-  const detail = await surveyCluster(context, kube, signal).then(
-    ({ nodes }) =>
-      say`to check pods' tokens, Service routes and DNS, the run creates a Service, and a pod (${image}) on ${joinNames(nodes)}`,
-    (error: unknown) =>
-      say`pods' tokens, Service routes and DNS won't be checked: ${explainFailure(error, signal)}`,
+  try {
+    const survey = await surveyCluster(context, kube, signal);
+    const detail =
+      survey === null
+        ? say`pods' tokens, Service routes and DNS won't be checked: ${noPods().said}`
+        : say`to check pods' tokens, Service routes and DNS, the run creates a Service, and a pod (${image}) on ${joinNames(survey.nodes)}`;
+    return [{ guard: "requests", ok: true, ...recordField("detail", detail) }];
+  } catch (error) {
+    return [refusePaths(context, error, signal)];
+  }
+}
+
+export function refusePaths(
+  { playbook }: ServiceContext,
+  error: unknown,
+  signal: AbortSignal,
+): GuardFinding {
+  return refusePods(
+    playbook,
+    say`the check of pods' tokens, Service routes and DNS`,
+    error,
+    signal,
   );
-  return [{ guard: "requests", ok: true, ...recordField("detail", detail) }];
 }

@@ -2,6 +2,7 @@
 // first fault, during each fault to survive, and after the last undo. Firedrill's own kubeconfig
 // uses none of these paths.
 
+import { createError } from "../../core/errors.ts";
 import type { PathsChecked } from "../../core/records/client-paths.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -14,8 +15,9 @@ import { sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
 import { appendIfPossible } from "../acts.ts";
-import type { ServiceContext } from "../measuring/service-probes.ts";
-import { listRiskySteps, listVictimNodes } from "../node-leases/scope.ts";
+import { refuse } from "../guards/guards.ts";
+import { noPods, type ServiceContext } from "../measuring/service-probes.ts";
+import { isHeldUntilDecided, listRiskySteps, listVictimNodes } from "../node-leases/scope.ts";
 import type { Watch } from "../watch/watch.ts";
 import { AFTER_UNDO_MS, allowedDuringMs } from "./allowance.ts";
 import {
@@ -29,9 +31,11 @@ import {
   withoutShown,
 } from "./checks.ts";
 import { type Clients, startClients } from "./clients.ts";
-import { explainFailure, findCheckedCluster, surveyCluster } from "./survey.ts";
+import { findCheckedCluster, refusePaths, surveyCluster } from "./survey.ts";
 
 const BASELINE_MS = 15_000;
+/** For a path that works on no node yet, which would refuse the run. */
+const LONG_BASELINE_MS = 45_000;
 /** During a fault, the pause after every path has worked. */
 const ROUND_PAUSE_MS = 8000;
 /** After the undo, the wait for a pod or a server that gives no answer at all. */
@@ -57,7 +61,10 @@ interface Watching extends ServiceContext {
   readonly journal: Journal;
 }
 
-/** Starts the pods and takes the baseline. Undefined if nothing can be checked. */
+/**
+ * Starts the pods and takes the baseline. Undefined if the check doesn't apply. Refuses the run if a
+ * pod can't start, or if a path works nowhere.
+ */
 export async function watchClientPaths(
   context: Watching,
   instruments: ResourceStack,
@@ -66,37 +73,61 @@ export async function watchClientPaths(
   const { journal } = context;
   const kube = findCheckedCluster(context);
   if (kube === null) return undefined;
-  const onUnchecked = (what: Text): void =>
+  const leaveOut = (what: Text): void =>
     void journal.append({ type: "paths.skipped", data: recordField("what", what) });
   try {
     const survey = await surveyCluster(context, kube, signal);
+    if (survey === null) {
+      leaveOut(say`pods' tokens, Service routes and DNS: ${noPods().said}`);
+      return undefined;
+    }
     noteEvidence(
       journal,
       say`starting pods on ${joinNames(survey.nodes)}, to check their tokens, Service routes and DNS`,
     );
-    const clients = await startClients(
-      { ...context, kube, survey, instruments, onUnchecked },
-      signal,
-    );
-    if (clients === null) return undefined;
-    if (survey.otherNodes.length > 0)
-      onUnchecked(say`Service routes and DNS on ${joinNames(survey.otherNodes)}, which got no pod`);
+    const clients = await startClients({ ...context, kube, survey, instruments }, signal);
+    const full = survey.nodes.filter((node) => !clients.nodes.includes(node));
+    const podless = [...survey.otherNodes, ...full];
+    if (podless.length > 0)
+      leaveOut(say`Service routes and DNS on ${joinNames(podless)}, which got no pod`);
     if (survey.servers.length === 0)
-      onUnchecked(say`pods' tokens, because the Service "kubernetes" has no endpoints`);
-    const checks = listChecks(
-      clients.nodes,
-      survey.servers.map(({ name }) => name),
-    );
-    const untilMs = journal.nowMs() + BASELINE_MS;
-    await clients.follow(checks, "baseline", () => journal.nowMs() < untilMs, signal);
-    const judged = checks.filter((check) => isJudgeable(check, checks));
+      leaveOut(say`pods' tokens, because the Service "kubernetes" has no endpoints`);
+    const servers = survey.servers.map(({ name }) => name);
+    const checks = listChecks(clients.nodes, servers);
+    const judged = await takeBaseline(clients, checks, journal, signal);
     for (const group of groupChecks(withoutShown(checks, judged)))
-      onUnchecked(say`${namePaths(group)}, which didn't work before the drill`);
+      leaveOut(say`${namePaths(group)}, which didn't work before the drill`);
     return instruments.use(followFaults(context, clients, judged));
   } catch (error) {
-    onUnchecked(say`pods' tokens, Service routes and DNS: ${explainFailure(error, signal)}`);
-    return undefined;
+    const finding = refusePaths(context, error, signal);
+    journal.append({ type: "guard.checked", data: finding });
+    refuse([finding]);
+    throw error;
   }
+}
+
+/** Returns the checks that can be judged. Throws if one of the paths has none. */
+async function takeBaseline(
+  clients: Clients,
+  checks: readonly PathCheck[],
+  journal: Journal,
+  signal: AbortSignal,
+): Promise<readonly PathCheck[]> {
+  const listJudged = (): readonly PathCheck[] => checks.filter((each) => isJudgeable(each, checks));
+  const listDead = (): readonly PathCheck[] => {
+    const alive = new Set(listJudged().map(({ path }) => path));
+    return checks.filter(({ path }) => !alive.has(path));
+  };
+  const startedMs = journal.nowMs();
+  const goesOn = (): boolean =>
+    journal.nowMs() - startedMs < (listDead().length > 0 ? LONG_BASELINE_MS : BASELINE_MS);
+  await clients.follow(checks, "baseline", goesOn, signal);
+  if (listDead().length === 0) return listJudged();
+  throw createError(
+    "GUARD_REFUSED",
+    say`${nameAllPaths(groupChecks(listDead()))} already fail before any fault is injected`,
+    say`repair that, or let your network policies admit Firedrill's pods in spec.canaries`,
+  );
 }
 
 function noteEvidence(journal: Journal, text: Text): void {
@@ -110,6 +141,7 @@ interface Trial {
   readonly step: string;
   readonly checks: readonly PathCheck[];
   readonly allowedMs: number;
+  readonly isDue: boolean;
   readonly startedAtMs: number;
   readonly ending: AbortController;
 }
@@ -149,7 +181,8 @@ function followFaults(
   const endTrial = (): void => {
     if (trial === null) return;
     trial.ending.abort();
-    record({ step: trial.step, ...summarizeChecks(trial.checks, trial.allowedMs, "fault") });
+    const summary = summarizeChecks(trial.checks, trial.allowedMs, "fault");
+    record({ step: trial.step, ...summary, ...(trial.isDue && { isDue: true }) });
     trial = null;
   };
   return {
@@ -166,7 +199,8 @@ function followFaults(
         .map(resetCheck);
       const ending = new AbortController();
       const allowedMs = allowedDuringMs(faults, view);
-      trial = { step: intent.step, checks, allowedMs, startedAtMs: journal.nowMs(), ending };
+      const isDue = isHeldUntilDecided(playbook, intent, faults);
+      trial = { step: intent.step, checks, allowedMs, isDue, startedAtMs: journal.nowMs(), ending };
       // A pod's link takes one question at a time.
       following = following.then(() => bestEffort(followFault(clients, checks, ending.signal)));
     },
@@ -192,7 +226,7 @@ function followFaults(
           waitedMs < AFTER_UNDO_MS + MAX_SILENCE_MS
         );
       };
-      // A stop only ends the wait: what is still open is reported as not checked.
+      // A stop only ends the wait: what is still open was not measured.
       await bestEffort(clients.follow(checks, "after", () => checks.some(isOpen), signal));
       record({ step: lastStep, ...summarizeChecks(checks, AFTER_UNDO_MS, "after") });
     },

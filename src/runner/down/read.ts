@@ -38,20 +38,6 @@ export function workingKey({ kind, name }: Pick<Working, "kind" | "name">): stri
   return `${kind}/${name}`;
 }
 
-export async function readWorking(
-  kube: KubeClient,
-  signal: AbortSignal,
-): Promise<readonly Working[]> {
-  return (await readAvailability(kube, [], signal))
-    .map(({ kind, name, available, desired, object }) => ({
-      kind,
-      name,
-      had: Math.min(available, desired),
-      generation: object.metadata.generation,
-    }))
-    .filter(({ had }) => had > 0);
-}
-
 /**
  * Lists what has less than before the first fault. Deleting or scaling is the team's or an
  * autoscaler's choice, and causes no shortage.
@@ -72,7 +58,7 @@ export async function readShortages(
   return [...short, ...services.map((each) => ({ ...each, has: 0 }))];
 }
 
-async function readAvailability(
+export async function readAvailability(
   kube: KubeClient,
   working: readonly Working[],
   signal: AbortSignal,

@@ -1,24 +1,22 @@
-// Notes what works before the first fault, and reports what of that is down at the end.
+// Reports what worked before the first fault, and is down at the end.
 
 import { existsSync, readFileSync } from "node:fs";
 import { errorSummary } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { retryRead } from "../../core/patient-read.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
 import { say, type Text } from "../../text/say.ts";
-import { deadline, monoMs, wallNow } from "../../util/clock.ts";
+import { deadline, monoMs } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { poll } from "../../util/poll.ts";
-import { appendIfPossible } from "../acts.ts";
+import { appendIfPossible, noteUnmeasured } from "../acts.ts";
 import { workingFile } from "../state.ts";
 import type { StepContext } from "../steps/context.ts";
 import { type Down, explainShortages } from "./explain.ts";
-import { type Baseline, readShortages, readWorking } from "./read.ts";
+import { type Baseline, readShortages } from "./read.ts";
 import { rememberDown } from "./remembered.ts";
-import { readServices } from "./services.ts";
 
 const PAUSE_MS = 2000;
 /** Nothing is reported that was down for less. */
@@ -39,25 +37,12 @@ export interface Patience {
   readonly giveUp?: AbortSignal;
 }
 
-/**
- * Reads what works now, and saves it for `recover`. Null without Kubernetes, or if it can't be
- * read.
- */
-export async function takeBaseline(run: Run, signal: AbortSignal): Promise<Baseline | null> {
-  const { kube, sites } = run.target;
-  // A failover leaves its old site down on purpose.
-  if (kube === null || sites !== undefined) return null;
-  try {
-    const working = await retryRead(() => readWorking(kube, signal), signal);
-    const services = await retryRead(() => readServices(kube, signal), signal);
-    const baseline = { sinceMs: wallNow().getTime(), working: [...working, ...services] };
-    writeFileAtomic(workingFile(run.home, run.runId), JSON.stringify(baseline));
-    return baseline;
-  } catch (error) {
-    signal.throwIfAborted();
-    noteUnread(run, error);
-    return null;
-  }
+/** Saves what works before the first fault, so that `recover` can compare with it too. */
+export function saveBaseline(
+  { home, runId }: Pick<Run, "home" | "runId">,
+  { sinceMs, working }: Baseline,
+): void {
+  writeFileAtomic(workingFile(home, runId), JSON.stringify({ sinceMs, working }));
 }
 
 /** Journals what is still down, remembers it for `status`, and describes it. */
@@ -84,7 +69,10 @@ export async function reportStillDown(run: Run, patience: Patience): Promise<rea
     rememberDown(home, { ...baseline, working, run: runId, target: { type, name, fingerprint } });
     return shown.map(({ text }) => text);
   } catch (error) {
-    noteUnread(run, error);
+    noteUnmeasured(
+      journal,
+      say`could not check whether all workloads and nodes come back: ${errorSummary(error)}`,
+    );
     return [];
   }
 }
@@ -134,12 +122,4 @@ async function awaitReturn(
 /** A team's rollout takes some pods away for as long as it lasts. */
 function isRollingOut({ was, has, object }: Down): boolean {
   return has > 0 && object.metadata.generation !== was.generation;
-}
-
-function noteUnread({ journal }: Run, error: unknown): void {
-  const text = say`could not check whether all workloads and nodes come back: ${errorSummary(error)}`;
-  appendIfPossible(journal, {
-    type: "note",
-    data: { kind: "warning", ...recordField("text", text) },
-  });
 }

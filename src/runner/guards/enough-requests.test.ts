@@ -22,11 +22,12 @@ function thirtyRequests(atLeast: number, behave: Behaviour = () => 2) {
   });
 }
 
-test("sampling continues for missing requests, unless they would come too late or dilute a failure", () => {
+test("sampling continues for missing requests, unless they would come too late or dilute several failures", () => {
   expect(samplingLeftMs(thirtyRequests(0.99), 120_000)).toBe(70_000);
   expect(samplingLeftMs(thirtyRequests(0.95), 120_000)).toBe(0);
   expect(samplingLeftMs(thirtyRequests(0.999), 120_000)).toBe(0);
-  expect(samplingLeftMs(thirtyRequests(0.99, down(10_000, 11_000)), 120_000)).toBe(0);
+  expect(samplingLeftMs(thirtyRequests(0.99, down(10_000, 11_000)), 120_000)).toBe(70_000);
+  expect(samplingLeftMs(thirtyRequests(0.99, down(10_000, 12_000)), 120_000)).toBe(0);
 });
 
 test("sampling does not delay a return to normal that has a limit", () => {

@@ -12,8 +12,8 @@ import type { Playbook } from "../../core/playbook.ts";
 import { drills } from "../../drills/index.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { probes } from "../../probes/index.ts";
-import { messageText, say } from "../../text/say.ts";
-import { checkPermissions, missingPermissions, requiredPermissions } from "./permissions.ts";
+import { say } from "../../text/say.ts";
+import { checkPermissions, requiredPermissions } from "./permissions.ts";
 
 const registry = { drills, assertions, probes };
 const { signal } = new AbortController();
@@ -161,17 +161,12 @@ test("every run may check redundancy, and one that reaches etcd may compare the 
     async (target) => {
       const given = [playbook(DRAIN), registry, { ...target, permissions }, signal] as const;
       const [finding] = await checkPermissions(...given);
-      return [
-        finding?.detail,
-        ...(await missingPermissions(...given)).slice(-1).map((each) => messageText(each)),
-      ];
+      return finding?.detail;
     },
   );
-  expect(await apiOnly).toEqual([
-    expect.stringContaining("rbac PLAYBOOK"),
-    expect.not.stringContaining("cache"),
-  ]);
-  expect((await withEtcd)?.[0]).toMatch(/watch caches.*rbac --ssh PLAYBOOK/);
+  expect(await apiOnly).toContain("rbac PLAYBOOK");
+  expect(await apiOnly).not.toContain("cache");
+  expect(await withEtcd).toMatch(/watch caches.*rbac --ssh PLAYBOOK/);
 });
 
 test("roles cover the probes that Firedrill may supply, except one that writes", () => {

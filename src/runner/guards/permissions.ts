@@ -202,20 +202,6 @@ export async function checkPermissions(
   ];
 }
 
-/** Describes each permission that the playbook needs and the kubeconfig's user lacks. */
-export async function missingPermissions(
-  playbook: Playbook,
-  registry: Registry,
-  target: Pick<Target, "permissions" | "capabilities">,
-  signal: AbortSignal,
-): Promise<readonly Message[]> {
-  return describeRefused(
-    mergeAccesses(requiredPermissions(playbook, registry, target.capabilities.has("etcd"))),
-    target,
-    signal,
-  );
-}
-
 async function describeRefused(
   asked: readonly ReasonedAccess<Permission>[],
   { permissions }: Pick<Target, "permissions">,

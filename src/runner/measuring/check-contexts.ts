@@ -32,11 +32,13 @@ export async function openCheckContexts(
     registry,
     target,
     runId,
+    before,
   }: {
     readonly playbook: Playbook;
     readonly registry: Registry;
     readonly target: Target;
     readonly runId: string;
+    readonly before?: CheckContext["before"];
   },
   view: ClusterView,
   signal: AbortSignal,
@@ -46,7 +48,7 @@ export async function openCheckContexts(
     ...playbook.method.flatMap(stepExpectations),
     ...playbook.after.expect,
   ];
-  const first = { target, signal, runId, baseline: null, output: () => undefined };
+  const first = { target, signal, runId, before, baseline: null, output: () => undefined };
   const revision = Math.max(0, ...view.members.map((member) => member.revision ?? 0));
   const comparesKeys = expectations.some(({ assertion, params }) =>
     registry.assertions.find(({ id }) => id === assertion)?.comparesKeys(params),
@@ -69,6 +71,7 @@ export async function openCheckContexts(
         target,
         runId,
         baseline,
+        before,
         output: (step: string) => outputs.get(step),
         readKeyHistory: keys?.read,
       };

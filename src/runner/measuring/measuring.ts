@@ -5,6 +5,7 @@
 import type { CheckContext } from "../../core/assertion.ts";
 import { errorSummary } from "../../core/errors.ts";
 import { isComponentUp } from "../../core/kube/client.ts";
+import type { StateBefore } from "../../core/kube/state-before.ts";
 import { deleteRunKeys } from "../../core/operations/builders.ts";
 import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
 import { lifelineType, type ProbeSpec, WRITE } from "../../core/probe.ts";
@@ -55,6 +56,7 @@ export interface MeasuringOptions {
   readonly shell?: ProbeSetup["shell"];
   /** The members that a change means to remove. Redundancy is judged without them. */
   readonly leaving?: readonly string[];
+  readonly before?: StateBefore | undefined;
   /** Replaces the way that the probes start. */
   readonly wrapProbes?: ((start: typeof startProbes, live: Live) => typeof startProbes) | undefined;
   /** Called once with the live view, for stop conditions to read. */
@@ -185,7 +187,7 @@ export async function startMeasuring(
 
 /** By site. */
 async function openChecks(
-  { playbook, registry, target, runId }: MeasuringOptions,
+  { playbook, registry, target, runId, before }: MeasuringOptions,
   view: ClusterView,
   opening: ResourceStack,
   signal: AbortSignal,
@@ -195,7 +197,7 @@ async function openChecks(
     const seen = part.site === undefined ? view : await readCluster(part.target, signal);
     checks.set(
       part.site,
-      opening.use(await openCheckContexts({ ...part, registry, runId }, seen, signal)),
+      opening.use(await openCheckContexts({ ...part, registry, runId, before }, seen, signal)),
     );
   }
   return checks;
@@ -208,6 +210,7 @@ function describeSetup(options: MeasuringOptions, expectedVoters: number): Probe
     connection: target.connection(),
     expectedVoters,
     ...(leaving.length > 0 && { leaving }),
+    alreadyDown: options.before?.alreadyDown,
     probes: [...(isCopyOnly ? [] : withRedundancy(playbook.probes, target)), ...playbook.lifelines],
     sentinel: target.capabilities.has("etcd") && !isCopyOnly ? playbook.sentinel : null,
     runId,

@@ -22,6 +22,9 @@ import {
   type ServiceContext,
 } from "./service-probes.ts";
 
+/** The switches of Firedrill's own pods don't turn a team's program off. */
+const NO_SWITCHES = { parameters: {}, probes: [] };
+
 /**
  * Places the pods, and only reads. Each probe with such a pod gets a finding, and its place among
  * its parameters.
@@ -50,7 +53,7 @@ export async function planProgramPods(
         ...recordField("detail", describePod(probe, pod, place)),
       });
     } catch (error) {
-      findings.push(refuseProbe(probe, error, signal));
+      findings.push(refuseProbe(NO_SWITCHES, probe, error, signal));
     }
   }
   return { probes, findings };

@@ -82,6 +82,19 @@ export function closesConnections(fault: StepIntent): boolean {
   return hits.length > 0 && hits.every((hit) => endsProcess(hit) && !hitsEtcd(hit));
 }
 
+/**
+ * Whether the step's hold can show if clients survive these faults. A fixed hold promises that only
+ * for as long as it lasts, and no automatic hold outlasts a connection that hangs.
+ */
+export function isHeldUntilDecided(
+  { method }: Playbook,
+  intent: StepIntent,
+  faults: readonly StepIntent[],
+): boolean {
+  const step = method.find(({ name }) => name === intent.name);
+  return step?.kind === "drill" && step.holdUntil !== undefined && faults.every(closesConnections);
+}
+
 type FaultHit = ReturnType<typeof listHits>[number];
 
 export function listHits({ breaks }: StepIntent) {

@@ -20,6 +20,7 @@ export interface Trial {
   readonly servers: readonly string[];
   readonly mayHang: boolean;
   isUnchecked: boolean;
+  isDue?: boolean;
   injectedAtMs: number;
   undoAtMs: number | null;
 }
@@ -70,6 +71,7 @@ export function summarizeTrial(
     ...(undecided.length > 0 && { undecided: { ...groupNodes(undecided), neededHoldMs } }),
     ...(removed.length > 0 && { removed: groupNodes(removed) }),
     ...(leaderless.length > 0 && { leaderless }),
+    ...(trial.isDue === true && { isDue: true }),
     ...(isUnchecked && { isUnchecked }),
   };
 }

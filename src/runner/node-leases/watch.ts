@@ -1,6 +1,7 @@
 // Watches the leases of nodes and leaders through a run. Kubernetes takes most of a minute to notice
 // a silent node, so a shorter fault would otherwise hide it.
 
+import { createError } from "../../core/errors.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -19,6 +20,7 @@ import { pauseMs, pollLeases } from "./poll.ts";
 import { isOverdue, type LeaseReading } from "./renewals.ts";
 import {
   closesConnections,
+  isHeldUntilDecided,
   listRiskySteps,
   listServerNodes,
   listVictimNodes,
@@ -98,6 +100,11 @@ export function watchNodeLeases(
   return {
     baseline: async (signal) => {
       hasBaseline = await awaitRenewals(poller, journal, signal);
+      if (!poller.isForbidden()) return;
+      const text = say`the nodes' heartbeats are not watched, because the kubeconfig's user may not list leases in kube-node-lease. To print a role that allows it, run \`firedrill rbac PLAYBOOK\``;
+      // A team that is confined to its namespaces was never promised the nodes' heartbeats.
+      if (playbook.namespaces === undefined) throw createError("GUARD_REFUSED", text);
+      journal.append({ type: "note", data: { kind: "warning", ...recordField("text", text) } });
     },
     beforeFault: (run, intent) => {
       if (!risky.has(intent.name)) return;
@@ -110,6 +117,7 @@ export function watchNodeLeases(
         watched.has(node.name) || isBeating(node, hitAtMs.get(node.name) ?? 0);
       const trial = openTrial(run, intent, faults, poller.last(), isWatched);
       trial.isUnchecked = !hasBaseline;
+      trial.isDue = isHeldUntilDecided(playbook, intent, faults);
       trials.push(trial);
       current = { trial, run };
     },
@@ -140,7 +148,7 @@ export function watchNodeLeases(
           ({ injectedAtMs }, { gap, renewedAfterMs }) =>
             gap !== undefined && renewedAfterMs < injectedAtMs,
         );
-      // A stop only ends the wait: nodes that are still open are reported as not checked.
+      // A stop only ends the wait: nodes that are still open were not measured.
       if (mayWait) await bestEffort(waitAtMostWhile(journal, isWaiting, MAX_RETURN_MS, signal));
       const staying = trials.some(hasLostNode) ? await listStayingNodes(kube, poller.signal) : null;
       const stays = (node: Bystander): boolean => staying?.has(node.name) ?? hasLease(node);
@@ -170,11 +178,7 @@ async function awaitRenewals(
   const names = [...(poller.last()?.nodes.keys() ?? [])];
   const isWaiting = (): boolean => names.some((name) => isUnseen(poller.last(), name));
   await waitAtMostWhile(journal, isWaiting, MAX_BASELINE_MS, signal);
-  const hasBaseline = poller.last() !== null && !isWaiting();
-  if (!poller.isForbidden()) return hasBaseline;
-  const text = say`the nodes' heartbeats are not watched, because the kubeconfig's user may not list leases in kube-node-lease. To print a role that allows it, run \`firedrill rbac PLAYBOOK\``;
-  journal.append({ type: "note", data: { kind: "warning", ...recordField("text", text) } });
-  return hasBaseline;
+  return poller.last() !== null && !isWaiting();
 }
 
 function openTrial(

@@ -2,7 +2,6 @@
 import type { Plan } from "../../core/plan.ts";
 import { describeSuppliedPart } from "../../core/planning/supplied-part.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import { messageText } from "../../text/say.ts";
 import { confirmMs } from "./goal.ts";
 
 /** All that the author didn't write. */
@@ -24,9 +23,4 @@ export function listSupplied(playbook: Playbook): Pick<Plan, "suppliedParts" | "
     suppliedParts: parts,
     supplied: parts.map((part) => describeSuppliedPart(part, method)),
   };
-}
-
-export function explainUnwatched({ supplied }: Playbook): Pick<Plan, "unwatched"> {
-  const unwatched = supplied.unwatched.map(({ withReason }) => messageText(withReason));
-  return unwatched.length === 0 ? {} : { unwatched };
 }

@@ -28,7 +28,8 @@ import { requireHealable } from "../watch/faults.ts";
 import { adaptPlan, bindStep, requireDrill } from "./bind-step.ts";
 import { requireTimeForChange } from "./change-time.ts";
 import { planHold, resolveGoal } from "./goal.ts";
-import { explainUnwatched, listSupplied } from "./list-supplied.ts";
+import { listPromises } from "./list-promises.ts";
+import { listSupplied } from "./list-supplied.ts";
 import { measureImpact } from "./measure-impact.ts";
 import { describeReach, readReach } from "./reach.ts";
 import { PLANNING, readContext } from "./read-context.ts";
@@ -132,7 +133,7 @@ export async function makePlan(
     ...locateMembers(view),
     seed,
     ...listSupplied(playbook),
-    ...explainUnwatched(playbook),
+    ...listPromises(playbook, registry, target),
     ...listAllowances(playbook),
     steps,
     longestMs: Math.min(playbook.guards.maxDurationMs, maxMethodMs(playbook, steps)) + undoMs,
@@ -246,8 +247,10 @@ async function planStep(
   const planned = adaptPlan(bound.plan(state), playbook, index, target);
   if (step.heals === true) requireHealable(step, planned);
   outputs.set(step.name, planned.output ?? null);
+  const reach = await readReach(target, playbook.probes, planned, signal);
+  const hit = [...new Set([...(reach?.hit ?? []), ...(reach?.lost ?? []).map(({ name }) => name)])];
   const notes = [
-    ...describeReach(await readReach(target, playbook.probes, planned, signal)),
+    ...describeReach(reach),
     ...(planned.warnings ?? []).map((warning) => messageText(warning)),
     ...(planned.notes ?? []),
   ];
@@ -277,6 +280,7 @@ async function planStep(
     impact,
     blastRadius: describeImpact(impact),
     ...advisoryFields(planned, notes),
+    ...(hit.length > 0 && { workloadsHit: hit }),
     ...planSilence(requireDrill(registry, step.drill), planned),
   };
   return {

@@ -26,6 +26,7 @@ import { checkPlanLinks } from "../guards/link-guard.ts";
 import { checkMeasurable } from "../guards/measurable.ts";
 import { checkNamespaces } from "../guards/namespace-guards.ts";
 import { checkSpared } from "../guards/spared-guard.ts";
+import { previewSteadyState } from "../guards/steady-state.ts";
 import { checkTarget } from "../guards/target-guards.ts";
 import { requireTargetContext } from "../inherited-kubeconfig.ts";
 import { planProgramPods } from "../measuring/program-pods.ts";
@@ -119,5 +120,8 @@ export async function previewRun(
     ...(await planProgramPods(probing, signal)).findings,
     ...(await askFeatures((each) => each.preview?.(playbook, signal))),
   ];
+  // These checks may wait, and a refusal above often explains why they would fail.
+  if (findings.every(({ ok }) => ok))
+    findings.push(...(await previewSteadyState({ ...probing, runId: "plan" }, plan, signal)));
   return { plan: maskPlan(plan), findings, view };
 }

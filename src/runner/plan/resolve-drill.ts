@@ -7,6 +7,7 @@ import type { TargetFacts } from "../../core/target/target.ts";
 import type { Text } from "../../text/say.ts";
 import type { GuardFinding } from "../guards/finding.ts";
 import { findDangers } from "../guards/guards.ts";
+import { STEADY_STATE } from "../guards/steady-state.ts";
 import { type PreviewRequest, previewRun } from "./preview.ts";
 
 /**
@@ -21,6 +22,7 @@ const MOMENTARY: ReadonlySet<string> = new Set([
   "etcd links",
   "etcd peer certificates",
   "clocks",
+  STEADY_STATE,
 ]);
 
 export interface Resolved {

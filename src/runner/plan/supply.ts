@@ -1,8 +1,7 @@
 // Fits a playbook's defaults to its target: the supplied probes and checks, and on a real
-// cluster a guard for long faults. A probe or check that would need more permissions is left out,
-// and named.
+// cluster a guard for long faults. A probe or check is left out only if it has nothing to watch
+// there. The guards refuse one that can't work.
 
-import { FiredrillError } from "../../core/errors.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { SuppliedPart, Watcher } from "../../core/planning/supplied-part.ts";
 import {
@@ -14,16 +13,17 @@ import {
 } from "../../core/playbook.ts";
 import { type ProbeSpec, suppliedProbe } from "../../core/probe.ts";
 import { REPLICAS_PROBE } from "../../core/records/customers.ts";
-import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
+import type { FindObstacle } from "../../core/target/obstacles.ts";
 import type { Capability, Target } from "../../core/target/target.ts";
 import { isClientProbe } from "../../measure/recovery.ts";
-import { type Message, say, type Text } from "../../text/say.ts";
-import { stableStringify } from "../../util/json.ts";
-import { checkMeasurable } from "../guards/measurable.ts";
-import { missingPermissions } from "../guards/permissions.ts";
+import { reasonParts } from "../../text/advised.ts";
+import { type Message, say } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
 
 /** How long clients may get no answer at all while a fault is stretched on a real cluster. */
 const GUARD_DOWN_MS = 120_000;
+/** Their one obstacle is a cluster without workloads. */
+const WATCH_WORKLOADS = [REPLICAS_PROBE, "workloads-available"];
 
 export async function supplyDefaults(
   written: Playbook,
@@ -43,41 +43,37 @@ async function addWatchers(
 ): Promise<Playbook> {
   if (offered === undefined) return playbook;
   const unwatched: { watcher: Watcher; withReason: Message }[] = [];
-  const asked = withKnownRefusals(target);
   const fits = async (
     watcher: Watcher,
-    parts: Partial<Playbook>,
-    needs: readonly Capability[] = [],
+    kind:
+      | {
+          readonly id: string;
+          readonly needs: readonly Capability[];
+          readonly obstacle?: FindObstacle | undefined;
+        }
+      | undefined,
+    params: ProbeSpec["params"],
   ): Promise<boolean> => {
-    if (!needs.every((need) => target.capabilities.has(need))) return false;
-    const why = await findObstacle(
-      { ...playbook, ...NOTHING, after: { ...playbook.after, expect: [] }, ...parts },
-      registry,
-      asked,
-      signal,
+    if (kind?.needs.every((need) => target.capabilities.has(need)) === false) return false;
+    if (target.kube === null || !WATCH_WORKLOADS.includes(kind?.id ?? "")) return true;
+    // The watcher stays if the read fails. The guards journal an API that is down.
+    const obstacle = await orUnknown(
+      kind?.obstacle?.(target.kube, params, signal) ?? Promise.resolve(null),
     );
+    if (obstacle === null) return true;
     const name = watcher.type === "probe" ? say`probe "${watcher.id}"` : say`check "${watcher.id}"`;
-    if (why !== null) unwatched.push({ watcher, withReason: say`${name} (${why}){@lack}` });
-    return why === null;
+    unwatched.push({ watcher, withReason: say`${name} (${reasonParts(obstacle).what}){@lack}` });
+    return false;
   };
   const probes: ProbeSpec[] = [];
   for (const probe of offeredProbes(offered, target.environment === "disposable")) {
-    const { needs } = registry.probes.find(({ id }) => id === probe.type) ?? {};
-    // An optional probe reports its own obstacles.
-    if (
-      await fits(
-        { type: "probe", id: probe.id },
-        { probes: isOptionalProbe(probe, registry) ? [] : [probe] },
-        needs,
-      )
-    )
-      probes.push(probe);
+    const kind = registry.probes.find(({ id }) => id === probe.type);
+    if (await fits({ type: "probe", id: probe.id }, kind, probe.params)) probes.push(probe);
   }
   const checks = new Set<Expectation>();
   for (const check of new Set([...offered.steadyState, ...offered.expect])) {
-    const { needs } = registry.assertions.find(({ id }) => id === check.assertion) ?? {};
-    if (await fits({ type: "check", id: check.assertion }, { steadyState: [check] }, needs))
-      checks.add(check);
+    const kind = registry.assertions.find(({ id }) => id === check.assertion);
+    if (await fits({ type: "check", id: check.assertion }, kind, check.params)) checks.add(check);
   }
   const steadyState = offered.steadyState.filter((check) => checks.has(check));
   const expect = offered.expect.filter((check) => checks.has(check));
@@ -95,44 +91,8 @@ async function addWatchers(
     objectives: objectives.length > 0 ? objectives : playbook.objectives,
     steadyState: [...playbook.steadyState, ...steadyState],
     after: { ...playbook.after, expect: [...expect, ...playbook.after.expect] },
-    supplied: { parts: [...playbook.supplied.parts, ...parts], unwatched },
+    supplied: { ...playbook.supplied, parts: [...playbook.supplied.parts, ...parts], unwatched },
   };
-}
-
-/** Watchers share most of their permissions, so the API is asked about each only once. */
-function withKnownRefusals(target: Target): Target {
-  const { permissions } = target;
-  if (permissions === undefined) return target;
-  const isRefused = new Map<string, boolean>();
-  const refused: typeof permissions.refused = async (accesses, signal) => {
-    const unknown = accesses.filter((access) => !isRefused.has(stableStringify(access)));
-    const found = unknown.length === 0 ? [] : await permissions.refused(unknown, signal);
-    for (const access of unknown) isRefused.set(stableStringify(access), found.includes(access));
-    return accesses.filter((access) => isRefused.get(stableStringify(access)) === true);
-  };
-  return { ...target, permissions: { ...permissions, refused } };
-}
-
-const NOTHING = { method: [], objectives: [], probes: [], steadyState: [] };
-
-/** Why the one watcher of this playbook can't work; null if it can. */
-async function findObstacle(
-  alone: Playbook,
-  registry: Registry,
-  target: Target,
-  signal: AbortSignal,
-): Promise<Text | null> {
-  try {
-    const [right] = await missingPermissions(alone, registry, target, signal);
-    if (right !== undefined) return say`the kubeconfig's user may not ${right}`;
-    const [obstacle] = await checkMeasurable(alone, registry, target, signal);
-    return obstacle === undefined ? null : (obstacle.message ?? obstacle.detail);
-  } catch (error) {
-    // The watcher stays. The guards ask again, and journal an API that is down or a run that was
-    // stopped.
-    if (error instanceof FiredrillError || signal.aborted) return null;
-    throw error;
-  }
 }
 
 function withoutProbes(

@@ -61,6 +61,7 @@ export async function startProbing(
       ...shared,
       playbook,
       leaving,
+      before: prepared.before,
       wrapProbes: referee?.wrapProbes,
       onLive: stop.live,
       onChange: () => void attention.dispatchEvent(new Event("changed")),

@@ -32,6 +32,13 @@ export function openApi(cluster: Cluster): KubeClient {
         ? { ...stored, items: listNodeLeases(cluster) as T[] }
         : stored;
     },
+    // A token is the name of the control plane that signed it.
+    raw: async (path, query, signal) => {
+      if (!path.endsWith("/token")) return await kube.raw(path, query, signal);
+      await kube.raw("/version", query, signal);
+      const token = query.server?.replace("apiserver-", "") ?? "front";
+      return { status: 201, body: JSON.stringify({ status: { token } }) };
+    },
     get: async <T extends KubeObject>(
       ...[resource, name, query, signal]: Parameters<KubeClient["get"]>
     ) => {
@@ -60,7 +67,9 @@ function readLease(cluster: Cluster, name: string): object | null {
 function enforceBudgets(cluster: Cluster, uid: string): void {
   for (const budget of cluster.kube.all<PodDisruptionBudget>("poddisruptionbudgets")) {
     const isGuarded = selectPods(cluster, budget.metadata.namespace, budget.spec?.selector).some(
-      ({ metadata }) => metadata.uid === uid,
+      (pod) =>
+        pod.metadata.uid === uid &&
+        (isPodHealthy(pod) || budget.spec?.unhealthyPodEvictionPolicy !== "AlwaysAllow"),
     );
     if (!isGuarded || budgetStatus(cluster, budget).disruptionsAllowed > 0) continue;
     const message = `The disruption budget ${budget.metadata.name} needs more healthy pods`;

@@ -35,11 +35,11 @@ export async function startModelClientPod(
     namespace,
     name: `firedrill-client-${node}`,
     uid: node,
-    ask: async ({ servers, api, route, name }) => {
+    ask: async ({ servers, tokens = [], api, route, name }) => {
       if (!isKubeletHeard(cluster, node)) throw new Error(`the pod on ${node} does not answer`);
       const ports = listPorts();
       return {
-        servers: servers?.map((server) => tryToken(cluster, node, server)),
+        servers: servers?.map((server) => tryToken(cluster, node, server, tokens)),
         api: api && okIf(!listsDeadServer(cluster) && (follows(node) || !isAnyDown(cluster))),
         route: route && okIf(follows(node) && ports.some(({ port }) => port === route.port)),
         name:
@@ -67,9 +67,17 @@ function reaches({ kube, machines }: Cluster, node: string, host: string): boole
   return !kube.down.has(`apiserver-${host}`) && !isDropped(machines, node, host, 6443);
 }
 
-function tryToken(cluster: Cluster, node: string, address: Address): PathState {
+function tryToken(
+  cluster: Cluster,
+  node: string,
+  address: Address,
+  tokens: readonly string[],
+): PathState {
   const host = `cp-${address.host.split(".").at(-1)}`;
   if (!reaches(cluster, node, host) || cluster.traits.serversClosedToPods.includes(host))
     return "unknown";
-  return okIf(!cluster.traits.serversWithOtherKey.includes(host));
+  const { serversWithOtherKey, serversSigningWrongly } = cluster.traits;
+  return okIf(
+    !serversWithOtherKey.includes(host) && !tokens.some((by) => serversSigningWrongly.includes(by)),
+  );
 }

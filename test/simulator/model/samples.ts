@@ -2,11 +2,18 @@
 
 import { DATA_LEDGER_POD } from "../../../src/core/data/data-ledger.ts";
 import { isNodeReady } from "../../../src/core/kube/node-status.ts";
-import type { Node, Service, Workload } from "../../../src/core/kube/objects.ts";
+import {
+  type Node,
+  objectName,
+  type Service,
+  type Workload,
+} from "../../../src/core/kube/objects.ts";
 import { isPodHealthy } from "../../../src/core/kube/pod-status.ts";
 import { isFiredrillObject } from "../../../src/core/kube/run-namespace.ts";
+import { capByBefore, findAlreadyDown } from "../../../src/core/kube/state-before.ts";
 import { readWorkloadStatus, type WorkloadQuery } from "../../../src/core/kube/workload-status.ts";
 import { SAMPLE, type SampleCode } from "../../../src/core/probe.ts";
+import type { AlreadyDown } from "../../../src/core/records/down.ts";
 import { workloadQuery } from "../../../src/probes/kinds/workload-ready.ts";
 import type { PlannedRow } from "../../../src/probes/rows.ts";
 import { isAlive } from "../../support/fake-components.ts";
@@ -25,6 +32,7 @@ export interface Asking extends Pick<PlannedRow, "endpoint" | "params"> {
   readonly cluster: Cluster;
   /** The sample's number, by which balancers take turns. */
   readonly n: number;
+  readonly alreadyDown?: readonly AlreadyDown[] | undefined;
   readonly onAnswer: (site: SiteName) => void;
 }
 
@@ -44,11 +52,11 @@ export const SAMPLERS: Readonly<Record<string, (asking: Asking) => SampleCode>> 
     askApi(asking, "write") ||
     okIf(hasLeader(asking.cluster, "controller-manager"), SAMPLE.deadline),
   "pod-schedulable": (asking) => askApi(asking, "write") || okIf(canSchedule(asking.cluster)),
-  "workload-ready": ({ cluster, params }) =>
+  "workload-ready": ({ cluster, params, alreadyDown }) =>
     cluster.kube.servers.every((name) => cluster.kube.down.has(name))
       ? SAMPLE.deadline
-      : okIf(areAvailable(cluster, workloadQuery(params))),
-  "kube-redundancy": ({ cluster }) => okIf(isKubeRedundant(cluster)),
+      : okIf(areAvailable(cluster, workloadQuery(params), alreadyDown)),
+  "kube-redundancy": ({ cluster, alreadyDown }) => okIf(isKubeRedundant(cluster, alreadyDown)),
   "pod-network": ({ cluster }) =>
     okIf([...cluster.machines.all.values()].every(({ routed }) => routed)),
   service: askService,
@@ -85,13 +93,18 @@ export function isEtcdRedundant(cluster: Cluster): boolean {
   );
 }
 
-export function isKubeRedundant(cluster: Cluster): boolean {
+export function isKubeRedundant(cluster: Cluster, alreadyDown?: Asking["alreadyDown"]): boolean {
   const { kube } = cluster;
   return (
     kube.down.size + kube.expired.size === 0 &&
     LEADER_ROLES.every((role) => hasLeader(cluster, role)) &&
-    kube.all<Node>("nodes").every(isNodeReady) &&
-    areAvailable(cluster, { kinds: ["deployments", "statefulsets"] })
+    kube
+      .all<Node>("nodes")
+      .every(
+        (node) =>
+          isNodeReady(node) || findAlreadyDown(alreadyDown, "nodes", node.metadata.name)?.had === 0,
+      ) &&
+    areAvailable(cluster, { kinds: ["deployments", "statefulsets"] }, alreadyDown)
   );
 }
 
@@ -131,7 +144,11 @@ function canSchedule(cluster: Cluster): boolean {
   );
 }
 
-function areAvailable(cluster: Cluster, { kinds, namespace, name }: WorkloadQuery): boolean {
+function areAvailable(
+  cluster: Cluster,
+  { kinds, namespace, name }: WorkloadQuery,
+  alreadyDown: Asking["alreadyDown"],
+): boolean {
   const workloads = kinds
     .flatMap((kind) => cluster.kube.all<Workload>(kind))
     .filter((each) => !isFiredrillObject(each))
@@ -141,7 +158,8 @@ function areAvailable(cluster: Cluster, { kinds, namespace, name }: WorkloadQuer
         (name ?? metadata.name) === metadata.name,
     );
   const isAvailable = (workload: Workload) => {
-    const { available, desired } = readWorkloadStatus("deployments", workload);
+    const was = alreadyDown?.find((each) => each.name === objectName(workload));
+    const { available, desired } = capByBefore(readWorkloadStatus("deployments", workload), was);
     return available >= desired;
   };
   return workloads.length > 0 && workloads.every(isAvailable);
@@ -167,6 +185,8 @@ function askService({ cluster, params, n }: Asking): SampleCode {
   if (pod !== undefined && answersWithErrors(cluster, pod)) return SAMPLE.status503;
   const machine = cluster.machines.all.get(pod?.spec?.nodeName ?? "");
   if (machine === undefined) return SAMPLE.refused;
-  const isCut = isDropped(cluster.machines, String(params["node"]), machine.name, 80);
+  const isCut =
+    isDropped(cluster.machines, String(params["node"]), machine.name, 80) ||
+    cluster.traits.nodesWithoutForwarding.includes(machine.name);
   return okIf(machine.power === "running" && machine.routed && !isCut, SAMPLE.deadline);
 }

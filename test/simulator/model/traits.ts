@@ -74,7 +74,11 @@ export const HEALTHY = {
   serversWithOtherKey: [] as readonly string[],
   /** Control planes whose API server pods can't reach. */
   serversClosedToPods: [] as readonly string[],
-  /** Nodes that can't start a client pod. */
+  /** Control planes that sign new tokens with a key that no API server accepts. */
+  serversSigningWrongly: [] as readonly string[],
+  /** Nodes whose pods reach no other node's, and are reached by none. */
+  nodesWithoutForwarding: [] as readonly string[],
+  /** Nodes that can't start a pod of Firedrill's. */
   nodesWithoutImage: [] as readonly string[],
   /** As on k3s: one server restores, the others join it, and no node's timer can join a server. */
   restoresByReset: false,

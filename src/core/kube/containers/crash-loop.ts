@@ -1,5 +1,6 @@
 // When a container counts as one that keeps crashing. The kubelet restarts it at once, then after
 // 10 s and 20 s, and then waits 40 s.
+import { wallNow } from "../../../util/clock.ts";
 import type { ContainerStatus, Pod } from "../objects.ts";
 import { listContainerStatuses } from "../pod-status.ts";
 
@@ -46,4 +47,24 @@ export function countStopped(pod: Pod): number {
     ({ ready, state }) =>
       !ready && (state?.terminated !== undefined || isBackingOff(state?.waiting?.reason)),
   ).length;
+}
+
+/** A container that ran for longer than this before it exited is not in a loop. */
+const MAX_LOOP_RUN_MS = 120_000;
+const OUTLIVE_MS = 10_000;
+/** SIGKILL, as from a drill. The kernel's kill for lack of memory has a reason of its own. */
+const KILLED = 137;
+
+/**
+ * Whether a running container may be between two crashes: its last run was short, and this one has
+ * not clearly outlived it. Without a readiness probe, such a pod is ready for a while.
+ */
+export function mayCrashAgain(pod: Pod): boolean {
+  return listContainerStatuses(pod).some(({ state, lastState }) => {
+    const { startedAt = "", finishedAt = "", exitCode, reason } = lastState?.terminated ?? {};
+    if (exitCode === KILLED && reason !== "OOMKilled") return false;
+    const ranMs = Date.parse(finishedAt) - Date.parse(startedAt);
+    const runsMs = wallNow().getTime() - Date.parse(state?.running?.startedAt ?? "");
+    return ranMs < MAX_LOOP_RUN_MS && runsMs < 2 * ranMs + OUTLIVE_MS;
+  });
 }

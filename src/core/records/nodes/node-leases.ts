@@ -34,6 +34,8 @@ export interface LeasesChecked {
   };
   /** The undo came before these had either renewed, or been silent for too long. */
   readonly undecided?: NodeGroup & { readonly neededHoldMs: number };
+  /** The hold was meant to last until no node or leader is undecided. */
+  readonly isDue?: true;
   /** These were lost, but were also removed from the cluster. */
   readonly removed?: NodeGroup;
   readonly leaderless?: readonly LeaderGap[];

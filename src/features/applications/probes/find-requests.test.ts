@@ -96,7 +96,7 @@ async function find(entries: readonly Entry[], settings = {}, routeStatus?: numb
       .map(
         ({ subject }) => ({ placed: { subject, probe: subject } }) as Placement["working"][number],
       );
-    const failing = broken.map((subject) => ({ subject, why: say`not found` }));
+    const failing = broken.map((subject) => ({ subject, node: "w-1", why: say`not found` }));
     return watched
       .map((each) => describeWatched(each, { working, failing }))
       .find(({ traits }) => traits.name === `shop/${name}`);

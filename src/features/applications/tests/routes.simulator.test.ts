@@ -85,7 +85,7 @@ test.each([
       const placeProbe: typeof own.placeProbe = async (placing, signal) => {
         const destinations = placing.destinations.filter(({ route }) => route === undefined);
         const placed = await own.placeProbe?.({ ...placing, destinations }, signal);
-        const failing = [{ subject: "Ingress demo/web", why: say`${"404"}` }];
+        const failing = [{ subject: "Ingress demo/web", node: "w-1", why: say`${"404"}` }];
         return { working: placed?.working ?? [], failing };
       };
       return { adapters: { ...own, placeProbe, earlierRoutes: new Set(earlier) } };

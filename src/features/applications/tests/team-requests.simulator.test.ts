@@ -107,7 +107,9 @@ test.each<[string, object, Scenario]>([
         const placeProbe: typeof own.placeProbe = async (placing, signal) => {
           const destinations = placing.destinations.filter(({ settings }) => !settings.team);
           const placed = await own.placeProbe?.({ ...placing, destinations }, signal);
-          const failing = [{ subject: "demo/web (GET /orders)", why: say`${"no cookie"}` }];
+          const failing = [
+            { subject: "demo/web (GET /orders)", node: "w-1", why: say`${"no cookie"}` },
+          ];
           return { working: placed?.working ?? [], failing };
         };
         return { adapters: { ...own, placeProbe } };

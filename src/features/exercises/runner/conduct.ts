@@ -205,7 +205,11 @@ async function awaitNextDrill(
   );
   // After a drill, a failed claim may mean that the drill broke the cluster.
   if (ran === null) refuse(claimed);
-  const { healthy, because, down } = await waitUntilHealthy(target, signal);
+  const { healthy, because, down } = await waitUntilHealthy(
+    target,
+    Date.parse(events[0].ts),
+    signal,
+  );
   if (!healthy) return { type: "exercise.paused", data: pauseForUnhealthy(because, down, ran) };
   for (;;) {
     // The journal is read again each time, because a drill can be skipped ahead of its turn.

@@ -37,8 +37,8 @@ vi.mock("../../../app/target/open-target.ts", async (original) => ({
 vi.mock("../../../runner/health.ts", async (original) => {
   const { waitUntilHealthy } = await original<typeof import("../../../runner/health.ts")>();
   return {
-    waitUntilHealthy: (target: Target, signal: AbortSignal) =>
-      waitUntilHealthy(target, signal, 500),
+    waitUntilHealthy: (target: Target, sinceMs: number, signal: AbortSignal) =>
+      waitUntilHealthy(target, sinceMs, signal, 500),
   };
 });
 // The in-memory cluster has no metrics to wait for.

@@ -28,6 +28,7 @@ import { planDigest } from "../../../runner/plan/digest.ts";
 import { previewRun } from "../../../runner/plan/preview.ts";
 import { ENGLISH, say } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
+import { wallNow } from "../../../util/clock.ts";
 import { freshSeed } from "../../../util/random.ts";
 import { planExercise } from "../../exercises/app/plan.ts";
 import { runExercise } from "../../exercises/app/run.ts";
@@ -183,14 +184,16 @@ async function runEach(
   todo: Todo,
 ): Promise<void> {
   const signal = pod.io.interrupted;
+  const sinceMs = wallNow().getTime();
   // Problems that predate the first drill are left to each playbook's steady-state check.
   const wasHealthy =
-    playbooks.length > 1 && (await waitUntilHealthy(target, signal, FIRST_CHECK_MS)).healthy;
+    playbooks.length > 1 &&
+    (await waitUntilHealthy(target, sinceMs, signal, FIRST_CHECK_MS)).healthy;
   const isLeftBroken = ({ exitCode }: RunDone): boolean => exitCode === EXIT.leftBroken;
   const { done, unhealthy } = await runInTurn(playbooks, {
     run: (playbook) => runOne(pod, target, playbook, todo.get(playbook.name)?.at(-1)?.run),
     isLast: (run) => isLeftBroken(run) || signal.aborted,
-    checkHealth: wasHealthy ? () => waitUntilHealthy(target, signal) : null,
+    checkHealth: wasHealthy ? () => waitUntilHealthy(target, sinceMs, signal) : null,
   });
   if (unhealthy !== null)
     throw createError(

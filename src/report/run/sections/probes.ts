@@ -25,7 +25,10 @@ const MAX_ROWS = 48;
 export function probesPart(record: RunRecord): Section | null {
   const { probes, stalls } = record;
   if (probes.length === 0) return null;
-  const samples = probes.reduce((sum, row) => sum + (row.endpoint === "any" ? 0 : row.shots), 0);
+  const samples = probes.reduce(
+    (sum, row) => sum + (row.endpoint === "any" ? 0 : row.ok + row.failed),
+    0,
+  );
   return {
     id: "probes",
     title: say`Probes`,

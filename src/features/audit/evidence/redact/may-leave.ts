@@ -94,7 +94,7 @@ const PLAN: Fields = {
     prefersWatched steps drill site victims holdMs goal maxHoldMs heals rise doses atLeast autoUndo
     nodes throughApi podIn guardian undoesEarly undoes impact voters total down cutOff downBefore
     role nodesState blastRadius nodesDown nodesSilent bootsNodes membersApart membersInTurn
-    runbookTitles longestMs needs on what purpose ok texts`,
+    runbookTitles workloadsHit measures longestMs needs on what purpose ok texts`,
   masked: `sha256 fingerprint workloadsDigest unwatched breaks recovers undo lacks notes found cure
     stands there fate`,
   inner: {
@@ -122,7 +122,7 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
       optional workload except fromMs toMs bound ${ACCEPTED} target type disposable environment
       throwAway relayed host os arch cpus pid startTime bootId operator seed repeat index
       monoAnchorMs ledgerHead canaryNamespace namespaces podNamespaces namespace site stops
-      maxDurationMs stopWhen downForMs apiVersion source isPullRequest`,
+      maxDurationMs stopWhen downForMs apiVersion source isPullRequest turnedOff`,
     masked: "sha256 specDigest subject fingerprint approvedPlan unwatched branch commit base",
     inner: {
       parameters: SETTINGS,
@@ -166,7 +166,7 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
   },
   "probe.placed": {
     kept: `probe subject request expectsRefusal isListed connection node isBesideVictim workloads
-      route name controller isOnlooker slowPageMs protocol host pagePath`,
+      route name controller isOnlooker repeats slowPageMs protocol host pagePath`,
   },
   "probe.clock": { kept: "probe errorMs" },
   "probe.retired": { kept: "probe atMs" },
@@ -221,10 +221,10 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
   "leader.seen": { kept: "of holder term leaderless atMs" },
   "leases.checked": {
     kept: `step watched lost undecided removed leaderless count names silentMs untilUndo lasts tied
-      node server neededHoldMs role isUnchecked`,
+      node server neededHoldMs role isUnchecked isDue`,
   },
   "paths.checked": {
-    kept: "step phase working broken undecided unknown path names brokenMs isStillBroken neededHoldMs",
+    kept: "step phase working broken undecided unknown path names brokenMs isStillBroken neededHoldMs isDue",
   },
   "paths.skipped": { masked: "what message" },
   "alarm.seen": { kept: "alert stage atMs resolutionMs by isLast", masked: "why" },
@@ -235,6 +235,7 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
     inner: { hashes: SETTINGS },
   },
   "ledger.checked": ROWS,
+  "down.before": { kept: "found kind name had wanted" },
   "down.checked": { kept: "found name more isExcused", masked: "what message" },
   "pods.explained": {
     kept: "found workload atMs kind nodes exitCode hasReadinessProbe hasPreStop unreadyService",
@@ -245,7 +246,7 @@ const EVENT_FIELDS: Readonly<Record<string, Fields>> = {
     inner: { fix: OPERATION },
   },
   aborted: { kept: "by code voidsResult", masked: "reason message", inner: { parts: ADVISED } },
-  note: { kept: "kind undoneByTimer name at hasWaitedEnough", masked: "text message" },
+  note: { kept: "kind undoneByTimer name at hasWaitedEnough isUnmeasured", masked: "text message" },
   remark: { kept: "kind by", masked: "text" },
   "journal.salvaged": {
     kept: "problem message keptAs",

@@ -136,7 +136,7 @@ async function planVersion(
   if (drill !== null && drill.dangers.length > 0 && discardsWrites !== true)
     return { reason: say`on this cluster, the drill would take down the API or etcd's quorum` };
   // A limit that Firedrill wrote into the suite would pass for the team's own.
-  const limits = (parsed.playbook.lookups ?? []).filter(({ find }) => find === "rto.measurable");
+  const limits = (parsed.playbook.lookups ?? []).filter(({ find }) => find.startsWith("rto."));
   const found = Object.entries(drill?.set ?? {}).filter(
     ([name]) => !limits.some(({ parameter }) => parameter === name),
   );

@@ -42,16 +42,14 @@ beforeAll(async () => {
   server.answer = ({ method, path }, response) => {
     if (method !== "GET") throw new Error(`a check only reads: ${method} ${path}`);
     if (!isAllowed(path.replace(/\?.*/, "")))
-      return void response
-        .writeHead(403)
-        .end(
-          JSON.stringify({
-            kind: "Status",
-            reason: "Forbidden",
-            message: `x is forbidden: User "ci" cannot get resource "x" in API group ""`,
-            code: 403,
-          }),
-        );
+      return void response.writeHead(403).end(
+        JSON.stringify({
+          kind: "Status",
+          reason: "Forbidden",
+          message: `x is forbidden: User "ci" cannot get resource "x" in API group ""`,
+          code: 403,
+        }),
+      );
     void kube
       .raw(path, {}, new AbortController().signal)
       .then(({ status, body }) => response.writeHead(status).end(body));
