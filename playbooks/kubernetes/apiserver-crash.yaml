@@ -25,7 +25,7 @@ spec:
     - id: reads-through-the-front
       rto: ${{ parameters.rto }}
       probes: [api-read]
-      source: "HAProxy's defaults take a dead server out after three checks, 2 s apart; a client needs 2 s more to give up and dial again"
+      source: "HAProxy's default timers take a dead server out after three checks, 2 s apart; a client needs 2 s more to give up and dial again"
     - id: writes-through-the-front
       rto: ${{ parameters.rto }}
       probes: [api-write]

@@ -21,7 +21,7 @@ spec:
     - id: service-through-the-front
       rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
-      source: "HAProxy's defaults take a hung server out after three checks that each take 2 s, 2 s apart; a client needs 2 s more to give up and dial again"
+      source: "With option httpchk, HAProxy's default timers take a hung server out after three checks that each take 2 s, 2 s apart; a client needs 2 s more to give up and dial again"
     - id: redundancy-back
       rto: 2m
       of: redundancyRestored

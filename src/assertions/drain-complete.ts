@@ -112,7 +112,7 @@ async function checkJobs(kube: KubeClient, { jobs }: Drain, signal: AbortSignal)
       unread.length === 0
         ? []
         : [
-            say`Job ${joinNames(unread)} is gone or has passed its deadline, so the effect of its eviction is unknown`,
+            say`Job ${joinNames(unread)} is gone or has passed its deadline, so the effect of its eviction is unknown; drain the node while no Job runs on it`,
           ],
     isUnclear: unread.length > 0,
   };

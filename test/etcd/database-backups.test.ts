@@ -106,9 +106,13 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
       0,
       expect.stringContaining("43 rows"),
     ]);
-    expect(await rehearse(cli, "--query", "SELECT 1 > 2", "pgbackrest://shop")).toEqual([
+    expect(await rehearse(cli, "--query", "SELECT 2 > 1, 1 > 2", "pgbackrest://shop")).toEqual([
       1,
-      expect.stringContaining('returned "f"'),
+      expect.stringContaining('returned "t|f"'),
+    ]);
+    expect(await rehearse(cli, "--query", "SELECT NULL > 2", "pgbackrest://shop")).toEqual([
+      3,
+      expect.stringContaining("returned NULL"),
     ]);
     expect(live.run("find", "repo", "-name", "00000002*")).toBe("");
   });

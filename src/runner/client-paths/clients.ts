@@ -1,12 +1,14 @@
 // Starts the client pods, which try their token, the API, a Service and DNS as an application
 // would. Also creates their Service, and polls the pods until all of that works.
 
+import { createError } from "../../core/errors.ts";
 import { canarySettings } from "../../core/kube/canary/canaries.ts";
 import { type KubeClient, runLabel } from "../../core/kube/client.ts";
 import type { PathsChecked } from "../../core/records/client-paths.ts";
 import { type ClientPod, startClientPod } from "../../probes/client-paths/pod.ts";
 import type { PathQuestion, PathState } from "../../probes/client-paths/protocol.ts";
 import { requireStarted } from "../../probes/service/pod.ts";
+import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import type { ResourceStack } from "../../util/resource-stack.ts";
@@ -51,6 +53,12 @@ export async function startClients(starting: Starting, signal: AbortSignal): Pro
   const pods = await startPods(starting, labels, signal);
   const [first, ...others] = pods;
   if (first === undefined) throw noPods();
+  if ((await requestTokens(kube, first, signal)).length === 0)
+    throw createError(
+      "GUARD_REFUSED",
+      say`no API server gave Firedrill's pod a new token`,
+      say`let Firedrill request tokens for the service account "default" in namespace "${first.namespace}"`,
+    );
   const service = await createCanaryService(kube, runId, [first, ...others], labels, signal);
   return {
     nodes: pods.map(({ node }) => node),

@@ -25,7 +25,7 @@ const MIN_PAUSE_MS = 1000;
 const PAUSE_PER_READ = 4;
 
 export interface Before extends Baseline, StateBefore {
-  /** Those of `alreadyDown` that may only be starting. */
+  /** What may only be starting, or may crash again. */
   readonly starting: readonly AlreadyDown[];
 }
 
@@ -59,53 +59,78 @@ async function readOnce(kube: KubeClient, waitedMs: number, signal: AbortSignal)
   const pods = (listed?.items ?? []).filter((pod) => isLive(pod) && !isFiredrillObject(pod));
   const byNamespace = Map.groupBy(pods, ({ metadata }) => metadata.namespace);
   const broken = pods.filter((pod) => !isSteady(pod));
-  const troubled = new Set(broken.map(({ metadata }) => metadata.namespace));
-  const seen = all.map(({ kind, name, available, desired: wanted, object }) => {
-    const { namespace, generation } = object.metadata;
-    const had = Math.min(available, wanted);
-    if (kind === "nodes") {
-      const isCordoned = (object as Node).spec?.unschedulable === true;
-      const isDown = available === 0 || isCordoned;
-      const isStarting = had < wanted && isRecent(object);
-      return {
-        kind,
-        name,
-        had,
-        generation,
-        isStarting,
-        down: isDown && { had: available, wanted: 1 },
-      };
-    }
-    const own = (troubled.has(namespace) ? (byNamespace.get(namespace) ?? []) : []).filter(
-      ({ metadata }) => selectorMatches((object as Workload).spec?.selector, metadata.labels),
-    );
-    const lacking = own.filter((pod) => !isSteady(pod));
-    const steady = lacking.length === 0 ? had : Math.min(had, own.length - lacking.length);
-    const isStarting = lacking.length === 0 ? waitedMs < UNEXPLAINED_MS : lacking.some(mayStart);
-    const down = steady < wanted && { had: steady, wanted };
-    return { kind, name, had: steady, generation, isStarting, down };
+  const troubled = new Set(
+    pods
+      .filter((pod) => !isPodHealthy(pod) || mayCrashAgain(pod))
+      .map(({ metadata }) => metadata.namespace),
+  );
+  const seen = all.map((each) => {
+    const { namespace, generation } = each.object.metadata;
+    const nearby = troubled.has(namespace) ? (byNamespace.get(namespace) ?? []) : [];
+    const state = each.kind === "nodes" ? judgeNode(each) : judgeWorkload(each, nearby, waitedMs);
+    return { kind: each.kind, name: each.name, generation, ...state };
   });
-  const listDown = (some: typeof seen): readonly AlreadyDown[] =>
-    some.flatMap(({ kind, name, down }) => (down ? { kind, name, ...down } : []));
+  const list = (some: typeof seen): readonly AlreadyDown[] =>
+    some.map(({ kind, name, had, wanted }) => ({ kind, name, had, wanted }));
   const working = seen
-    .filter(({ had }) => had > 0)
+    .filter(({ had, isLeaving }) => had > 0 && isLeaving !== true)
     .map(({ kind, name, had, generation }) => ({ kind, name, had, generation }));
   return {
     sinceMs,
     working: [...working, ...services],
-    alreadyDown: listDown(seen),
-    starting: listDown(seen.filter(({ isStarting }) => isStarting)),
+    alreadyDown: list(seen.filter(({ isDown }) => isDown)),
+    starting: list(seen.filter(({ isStarting }) => isStarting)),
     brokenPods: broken.map(({ metadata }) => metadata),
   };
 }
 
+type Availability = Awaited<ReturnType<typeof readAvailability>>[number];
+
+interface State extends Pick<AlreadyDown, "had" | "wanted"> {
+  readonly isDown: boolean;
+  readonly isStarting: boolean;
+  /** An autoscaler is removing this node. */
+  readonly isLeaving?: boolean;
+}
+
+function judgeNode({ available, desired, object }: Availability): State {
+  return {
+    had: available,
+    wanted: 1,
+    isDown: available === 0 || (object as Node).spec?.unschedulable === true,
+    isStarting: available < desired && isRecent(object),
+    isLeaving: desired === 0,
+  };
+}
+
+/** `nearby` holds the pods of its namespace, unless all of those are fine. */
+function judgeWorkload(
+  { available, desired, object }: Availability,
+  nearby: readonly Pod[],
+  waitedMs: number,
+): State {
+  const { selector } = (object as Workload).spec ?? {};
+  const own = nearby.filter(({ metadata }) => selectorMatches(selector, metadata.labels));
+  const lacking = own.filter((pod) => !isSteady(pod));
+  const had = Math.min(
+    available,
+    desired,
+    lacking.length === 0 ? Infinity : own.length - lacking.length,
+  );
+  const isDown = had < desired;
+  const mayRecover = lacking.length === 0 ? waitedMs < UNEXPLAINED_MS : lacking.some(mayStart);
+  // Waiting shows whether a pod that has just restarted is in a loop.
+  const isDoubtful = own.some((pod) => isPodHealthy(pod) && mayCrashAgain(pod));
+  return { had, wanted: desired, isDown, isStarting: (isDown && mayRecover) || isDoubtful };
+}
+
+/** A restart or two are no loop: healthy applications crash as they start, or lose a lease. */
 function isSteady(pod: Pod): boolean {
-  return isPodHealthy(pod) && !mayCrashAgain(pod);
+  return isPodHealthy(pod) && !(mayCrashAgain(pod) && countRestarts(pod) >= CRASH_LOOP.crashes);
 }
 
 /** Whether waiting could show that the pod works. */
 function mayStart(pod: Pod): boolean {
-  if (isPodHealthy(pod)) return true;
   const isStuck =
     countRestarts(pod) >= CRASH_LOOP.crashes ||
     findCondition(pod, "PodScheduled")?.status === "False" ||

@@ -52,7 +52,7 @@ export function countStopped(pod: Pod): number {
 /** A container that ran for longer than this before it exited is not in a loop. */
 const MAX_LOOP_RUN_MS = 120_000;
 const OUTLIVE_MS = 10_000;
-/** SIGKILL, as from a drill. The kernel's kill for lack of memory has a reason of its own. */
+/** SIGKILL, as from a drill, or from the kubelet after a failed liveness probe. */
 const KILLED = 137;
 
 /**
@@ -60,9 +60,12 @@ const KILLED = 137;
  * not clearly outlived it. Without a readiness probe, such a pod is ready for a while.
  */
 export function mayCrashAgain(pod: Pod): boolean {
-  return listContainerStatuses(pod).some(({ state, lastState }) => {
+  return listContainerStatuses(pod).some(({ name, restartCount, state, lastState }) => {
     const { startedAt = "", finishedAt = "", exitCode, reason } = lastState?.terminated ?? {};
-    if (exitCode === KILLED && reason !== "OOMKilled") return false;
+    const failsProbe =
+      restartCount >= CRASH_LOOP.crashes &&
+      pod.spec?.containers?.some((each) => each.name === name && each.livenessProbe) === true;
+    if (exitCode === KILLED && reason !== "OOMKilled" && !failsProbe) return false;
     const ranMs = Date.parse(finishedAt) - Date.parse(startedAt);
     const runsMs = wallNow().getTime() - Date.parse(state?.running?.startedAt ?? "");
     return ranMs < MAX_LOOP_RUN_MS && runsMs < 2 * ranMs + OUTLIVE_MS;

@@ -19,7 +19,7 @@ const BEGIN = `BEGIN READ ONLY; SET LOCAL statement_timeout = ${STATEMENT_MS}; S
 const FILE_TIME_MS = 1000;
 /** Managed services keep these for themselves, and let no customer read them. */
 const PROVIDER_DATABASE =
-  /^(?:rdsadmin|cloudsqladmin|alloydbadmin|azure_(?:maintenance|sys)|_dodb|_aiven)$/;
+  /^(?:rdsadmin|cloudsqladmin|alloydb(?:admin|metadata)|azure_(?:maintenance|sys)|_dodb|_aiven)$/;
 
 /**
  * A database's PG_VERSION is written once, when it is created. Managed services and ordinary users

@@ -149,7 +149,8 @@ test.each([
   ["just started", 1, {}, {}, false],
   ["is replacing a crashing one", 1, {}, waiting("CrashLoopBackOff"), false],
   ["crashes", 1, waiting("CrashLoopBackOff"), {}, true],
-  ["has no image", 1, waiting("ImagePullBackOff"), {}, true],
+  ["has just failed to pull its image", 1, waiting("ImagePullBackOff"), {}, false],
+  ["still has no image", 6, waiting("ImagePullBackOff"), {}, true],
   ["started long ago", 11, {}, {}, true],
 ])("a rollout whose newest pod %s", async (_what, minutes, newest, oldest, isStuck) => {
   const { kube, put } = cluster("2020-01-01T00:00:00Z");

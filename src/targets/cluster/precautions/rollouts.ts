@@ -8,7 +8,10 @@ import {
   isBackingOff,
   keepsRestarting,
 } from "../../../core/kube/containers/crash-loop.ts";
-import { isImageFailure } from "../../../core/kube/containers/image-failure.ts";
+import {
+  isFinalImageFailure,
+  isImageFailure,
+} from "../../../core/kube/containers/image-failure.ts";
 import { selectorMatches } from "../../../core/kube/label-selector.ts";
 import {
   type DaemonSet,
@@ -25,6 +28,7 @@ import { mapAtOnce } from "../../../util/map-at-once.ts";
 
 /** A Deployment's default progress deadline. The other kinds have none. */
 const STUCK_AFTER_MS = 600_000;
+const WAITING_MS = 300_000;
 const LISTS_AT_ONCE = 4;
 
 interface Listed {
@@ -85,14 +89,17 @@ async function hasStopped(
   return times.every((time) => wallNow().getTime() - Date.parse(time ?? "") > STUCK_AFTER_MS);
 }
 
+/** A young pod may only be waiting for an autoscaler's node, or for a registry to answer. */
 function cannotStart(pod: Pod): boolean {
+  const ageMs = wallNow().getTime() - Date.parse(pod.metadata.creationTimestamp ?? "");
+  const isOld = ageMs > WAITING_MS;
   return (
-    findCondition(pod, "PodScheduled")?.reason === "Unschedulable" ||
+    (isOld && findCondition(pod, "PodScheduled")?.reason === "Unschedulable") ||
     listContainerStatuses(pod).some((status) => {
-      const reason = status.state?.waiting?.reason ?? "";
+      const { reason = "", message = "" } = status.state?.waiting ?? {};
       return (
         isBackingOff(reason) ||
-        isImageFailure(reason) ||
+        (isOld ? isImageFailure(reason) : isFinalImageFailure(reason, message)) ||
         keepsRestarting(status, CRASH_LIMITS.deployment)
       );
     })

@@ -22,6 +22,8 @@ import { judgeFailedWrite, judgeWrite, TRY_WRITE, writeShape } from "./database-
  */
 export type Psql = (database: string, sql: string) => Promise<string>;
 
+/** psql joins a row's fields with a bar. */
+const FALSE_FIELD = /(^|\|)(f|false)(\||$)/m;
 const MAX_ANSWER_CHARS = 80;
 const MAX_FAILURE_CHARS = 200;
 /** Per database. */
@@ -271,8 +273,14 @@ async function runQuery(
   try {
     const answer = await psql(database, query);
     const seen = say`"${query}" returned "${answer.slice(0, MAX_ANSWER_CHARS)}"`;
-    if (prints === "")
-      return finding("enough", answer.split("\n").includes("f") ? "no" : "yes", seen);
+    if (prints === "" && answer.trim() === "")
+      return finding(
+        "enough",
+        "unknown",
+        say`"${query}" returned NULL or no row`,
+        say`make the query return a value, such as a count or a comparison`,
+      );
+    if (prints === "") return finding("enough", FALSE_FIELD.test(answer) ? "no" : "yes", seen);
     return answer === prints
       ? finding("enough", "yes", seen)
       : finding("enough", "no", say`${seen}, ${`"${prints}"`} expected`);
