@@ -34,8 +34,11 @@ export function harmDrafts(harms: readonly Settled[], run: HarmedRun): readonly 
   const open = harms.filter(
     ({ status, subject }) => status !== "judged" && status !== "fault" && !onlookers.has(subject),
   );
-  const nameSufferer = ({ subject }: Settled): string =>
-    findOwnSubject(subject, collected) ?? declaredProbe(subject);
+  // The pods that ask one Service share its name.
+  const nameSufferer = ({ subject }: Settled): string => {
+    const first = collected.placed.find(({ probe }) => probe === subject)?.repeats ?? subject;
+    return findOwnSubject(first, collected) ?? declaredProbe(subject);
+  };
   // One outage reaches several probes.
   const events = Map.groupBy(
     open.toSorted((a, b) => b.durationMs - a.durationMs),
