@@ -99,7 +99,7 @@ function judgeUnread(names: readonly string[]): readonly BackupFinding[] {
 function listNotChecked(names: readonly string[], { others }: KeySurvey): OtherKeys["notChecked"] {
   return [
     { kind: "stored-object" as const, names: [...names] },
-    { kind: "key" as const, names: [...others] },
+    { kind: "key" as const, names: others.map(showPrefix) },
   ].filter((group) => group.names.length > 0);
 }
 
