@@ -58,7 +58,10 @@ describe("the customers' view", needs(whyNoCluster ?? whyNoProbeImage()), () => 
     expect(code, stdout).toBe(0);
     const { customers = [], objectives } = lab.cli.record();
     expect(customers).toMatchObject(
-      lab.workers.map(() => ({ subject: "store/web", request: "GET http://web.store.svc/healthz" })),
+      lab.workers.map(() => ({
+        subject: "store/web",
+        request: "GET http://web.store.svc/healthz",
+      })),
     );
     expect(customers[0]?.outages[0]?.summary).toMatch(/of requests to store\/web failed for .*DNS/);
     expect(objectives.map(({ spec }) => spec.id)).toContain("customers-back");

@@ -1,6 +1,6 @@
 // A run is held to no worse than before its first fault, and to all that it promised to measure.
 import { expect, test } from "vitest";
-import type { Node, Pod, Workload } from "../../src/core/kube/objects.ts";
+import type { Node, Pod } from "../../src/core/kube/objects.ts";
 import { previewRun } from "../../src/runner/plan/preview.ts";
 import { drill, listEvents } from "./drill.ts";
 import { IMPERFECTIONS } from "./imperfections.ts";
@@ -92,9 +92,7 @@ test("a workload that is still starting is waited for, and then has to stay", as
   const run = await drill(CRASH, {
     traits: { habits: { slow: { startMs: 40_000 } } },
     before: ({ world }) =>
-      void world
-        .cluster()
-        .kube.put("deployments", workload("demo", "slow", { app: "slow" }, 1) as Workload),
+      void world.cluster().kube.put("deployments", workload("demo", "slow", { app: "slow" }, 1)),
   });
   expect([run.outcome, listEvents(run, "down.before")]).toEqual(["passed", []]);
 });

@@ -7,7 +7,7 @@ import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { layerTimelines, reachedApplication } from "../layers.ts";
-import { type Evidence } from "../recovery.ts";
+import type { Evidence } from "../recovery.ts";
 import { undeliveredSamples } from "../samples/trusted-series.ts";
 import type { Collected } from "./collect.ts";
 

@@ -98,7 +98,7 @@ function judgeNode({ available, desired, object }: Availability): State {
     had: available,
     wanted: 1,
     isDown: available === 0 || (object as Node).spec?.unschedulable === true,
-    isStarting: available < desired && isRecent(object),
+    isStarting: available < desired && isRecent(object as Node),
     isLeaving: desired === 0,
   };
 }

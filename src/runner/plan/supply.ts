@@ -23,7 +23,7 @@ import { orUnknown } from "../../util/attempt.ts";
 /** How long clients may get no answer at all while a fault is stretched on a real cluster. */
 const GUARD_DOWN_MS = 120_000;
 /** Their one obstacle is a cluster without workloads. */
-const WATCH_WORKLOADS = [REPLICAS_PROBE, "workloads-available"];
+const WATCH_WORKLOADS = new Set([REPLICAS_PROBE, "workloads-available"]);
 
 export async function supplyDefaults(
   written: Playbook,
@@ -55,7 +55,7 @@ async function addWatchers(
     params: ProbeSpec["params"],
   ): Promise<boolean> => {
     if (kind?.needs.every((need) => target.capabilities.has(need)) === false) return false;
-    if (target.kube === null || !WATCH_WORKLOADS.includes(kind?.id ?? "")) return true;
+    if (target.kube === null || !WATCH_WORKLOADS.has(kind?.id ?? "")) return true;
     // The watcher stays if the read fails. The guards journal an API that is down.
     const obstacle = await orUnknown(
       kind?.obstacle?.(target.kube, params, signal) ?? Promise.resolve(null),
