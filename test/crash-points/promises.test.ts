@@ -1,6 +1,7 @@
 // The two rules of a verdict, over every shipped playbook. The seed picks one case for each, and
 // consecutive seeds go through all of them.
 import { expect, test } from "vitest";
+import { isDataLedgerProbe } from "../../src/core/data/data-ledger.ts";
 import { createError } from "../../src/core/errors.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
 import type { Target } from "../../src/core/target/target.ts";
@@ -61,9 +62,16 @@ const SILENT_CLIENTS = withAdapters((own, stage) => ({
 }));
 
 /** One scenario without each thing that the healthy run measured with. */
-function listLosses(healthy: Pick<Stage, "events">): readonly (readonly [string, Scenario])[] {
+function listLosses(
+  healthy: Pick<Stage, "events">,
+  hasSites: boolean,
+): readonly (readonly [string, Scenario])[] {
   const rows = listEvents(healthy, "probes.started").flatMap((started) => started.rows);
-  const probes = new Set(rows.filter(({ type }) => isClientProbe(type)).map(({ probe }) => probe));
+  // With two sites, the referee writes the test rows itself, and no adapter reaches it.
+  const isReferees = (type: string) => hasSites && isDataLedgerProbe(type);
+  const probes = new Set(
+    rows.filter(({ type }) => isClientProbe(type) && !isReferees(type)).map(({ probe }) => probe),
+  );
   const others: readonly (readonly [Parameters<typeof has>[1], string, Scenario])[] = [
     ["probe.placed", "the probing pod", withAdapters(() => ({ placeProbe: fail }))],
     ["paths.checked", "the client pods", withAdapters(() => ({ startClientPod: fail }))],
@@ -99,6 +107,9 @@ function listLosses(healthy: Pick<Stage, "events">): readonly (readonly [string,
 const RELIED_ON = [
   // Every workload of the cluster is part of the application.
   ["application/", "a crash loop with a budget and a Service"],
+  // Every node of the site has to be cut off.
+  ["sites/cnpg-failover", "a node whose machine is gone"],
+  ["sites/postgres-failover", "a node whose machine is gone"],
   // Every node is upgraded.
   ["maintenance/upgrade-rehearsal", "a node whose machine is gone"],
 ] as const;
@@ -106,7 +117,10 @@ const RELIED_ON = [
 const NUMBERED = CASES.map((each, index) => [each.title, each, SEED + index] as const);
 
 test.each(NUMBERED)("%s can't pass without one of its instruments", async (_title, each, turn) => {
-  const losses = listLosses(await drill(each.name, { set: each.set }));
+  const losses = listLosses(
+    await drill(each.name, { set: each.set }),
+    each.name.startsWith("sites/"),
+  );
   const [without, scenario] = losses[turn % losses.length] ?? [];
   const { exitCode, summary } = await drill(each.name, { set: each.set, ...scenario });
   expect(exitCode, `without ${without}: ${summary}`).not.toBe(0);

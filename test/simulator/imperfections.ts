@@ -17,9 +17,7 @@ export const IMPERFECTIONS: Readonly<Record<string, (world: World) => void>> = {
     const conditions = [
       { type: "Ready", status: "Unknown", lastTransitionTime: "2020-01-01T00:00:00Z" },
     ];
-    world
-      .cluster()
-      .kube.put("nodes", { metadata: { name: "x-old" }, status: { conditions } } as Node);
+    first(world).kube.put("nodes", { metadata: { name: "x-old" }, status: { conditions } } as Node);
   },
   "a crash loop with a budget and a Service": (world) => {
     const { kube } = first(world);
