@@ -9,7 +9,7 @@ import { formatDuration } from "../util/duration.ts";
 import { tallyRequests } from "./availability.ts";
 import { countFailures, listReasons } from "./failure-reasons.ts";
 import { faultText } from "./fold/fault-text.ts";
-import { findOwnSubject, shareText } from "./fold/words.ts";
+import { findFirstAsker, findOwnSubject, shareText } from "./fold/words.ts";
 import { applicationTimelines, layerTimelines } from "./layers.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "./recovery.ts";
@@ -69,7 +69,7 @@ export function summarizeCustomers(
 ): CustomerSummary {
   const ranked = views
     .flatMap(({ probe, outages }) => {
-      const request = evidence.placed.find((each) => each.probe === probe)?.repeats ?? probe;
+      const request = findFirstAsker(probe, evidence);
       return outages.map((outage) => ({ outage, event: `${request} ${outage.step}` }));
     })
     .toSorted((a, b) => outageImpact(b.outage) - outageImpact(a.outage));

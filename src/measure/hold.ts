@@ -7,7 +7,7 @@ import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { type Course, type Episode, type EpisodeQuery, traceCourse } from "./episodes.ts";
-import { nameProbe, type ProbeNaming, quotedList } from "./fold/words.ts";
+import { nameProbe, nameProbes, type ProbeNaming, quotedList } from "./fold/words.ts";
 import { codesBetween, sparedAfterMs } from "./series.ts";
 import { firstIndex, mergeSpans, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
@@ -79,7 +79,7 @@ export function judgeHold(asked: HoldQuery): HoldResult {
     ...timelines.map((timeline) => Math.max(timeline.untilMs, timeline.acksMs.at(-1) ?? 0)),
   );
   const question: EpisodeQuery = { ...asked, endMs };
-  const names = quotedList(timelines.map(({ series }) => nameProbe(series.probe, asked)));
+  const names = quotedList(nameProbes(timelines, asked));
   const minMs = minDowntime(question);
   const cut = describeCut(asked, endMs);
   const seen = traceCourse(question, "seen");

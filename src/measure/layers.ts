@@ -7,7 +7,7 @@ import { isApplicationProbe } from "../core/records/customers.ts";
 import type { MeasuredSubject } from "../core/records/record.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { wasFailingAt } from "./credit/interventions.ts";
-import { nameProbe } from "./fold/words.ts";
+import { nameProbes } from "./fold/words.ts";
 import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "./recovery.ts";
 import { mergeSpans, overlapMs } from "./spans.ts";
 import type { Timeline } from "./timeline.ts";
@@ -58,7 +58,7 @@ export function findMeasurer(
   const isControlPlane =
     interrupted.length > 2 && interrupted.every(({ series }) => isControlPlaneProbe(series.type));
   const named = {
-    probes: deciding.map(({ series }) => nameProbe(series.probe, evidence)),
+    probes: nameProbes(deciding, evidence),
     ...(isControlPlane && { isControlPlane }),
   };
   const layers = new Set(deciding.map(({ series }) => classifyProbe(series.type)));

@@ -14,7 +14,7 @@ import { predictMiss } from "../causes/futile-hold.ts";
 import { holdFor } from "../findings/hold-for.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
-import { joinSentences, nameProbe, quotedList } from "../fold/words.ts";
+import { joinSentences, nameProbes, quotedList } from "../fold/words.ts";
 import { traceProbes } from "../impact/interruptions.ts";
 import { explainDoubt } from "../judged.ts";
 import { describeDown, objectiveWindow } from "../objectives.ts";
@@ -254,7 +254,7 @@ function listFailing(
   const failing = pickTimelines(evidence, probes).timelines.filter((timeline) =>
     wasFailingAt(timeline, faultAtMs, atMs),
   );
-  return quotedList(failing.map(({ series }) => nameProbe(series.probe, evidence)));
+  return quotedList(nameProbes(failing, evidence));
 }
 
 /** A blip during a later runbook doesn't make that the one that ended the judged outage. */

@@ -11,7 +11,7 @@ import { describeUntilUndo } from "../credit/until-undo.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { restoresSnapshot } from "../fold/steps.ts";
-import { findOwnSubject, nameProbe } from "../fold/words.ts";
+import { findFirstAsker, findOwnSubject, nameProbe } from "../fold/words.ts";
 import { blocksPass } from "../harms/judge.ts";
 import { describeHarmTime, nameWatchedHarm } from "../harms/watched.ts";
 import type { Evidence } from "../recovery.ts";
@@ -35,10 +35,8 @@ export function harmDrafts(harms: readonly Settled[], run: HarmedRun): readonly 
     ({ status, subject }) => status !== "judged" && status !== "fault" && !onlookers.has(subject),
   );
   // The pods that ask one Service share its name.
-  const nameSufferer = ({ subject }: Settled): string => {
-    const first = collected.placed.find(({ probe }) => probe === subject)?.repeats ?? subject;
-    return findOwnSubject(first, collected) ?? declaredProbe(subject);
-  };
+  const nameSufferer = ({ subject }: Settled): string =>
+    findOwnSubject(findFirstAsker(subject, collected), collected) ?? declaredProbe(subject);
   // One outage reaches several probes.
   const events = Map.groupBy(
     open.toSorted((a, b) => b.durationMs - a.durationMs),

@@ -8,7 +8,7 @@ import { abbreviateList, distinctTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { tallyRequests } from "../availability.ts";
-import { shareText } from "../fold/words.ts";
+import { nameProbes, shareText } from "../fold/words.ts";
 import { boundWindows } from "../objectives.ts";
 import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "../recovery.ts";
 import { countedTimelines } from "../requests.ts";
@@ -70,10 +70,11 @@ export function nameObjective(spec: ObjectiveSpec, evidence: Evidence): Text {
   const { promise, probes } = spec;
   const of = (figure: Text): Text => {
     const worst = isServiceRto(spec) ? findWorstProbe(spec, evidence) : undefined;
+    const { timelines } = pickTimelines(evidence, probes);
     const names =
       worst === undefined
-        ? pickTimelines(evidence, probes).timelines.map(({ series }, _index, all) =>
-            all.length === 1
+        ? timelines.map(({ series }) =>
+            nameProbes(timelines, evidence).length === 1
               ? nameProbe(series, evidence)
               : (probeTraits(series.type).subject ?? declaredProbe(series.probe)),
           )

@@ -101,6 +101,20 @@ export function nameProbe(probe: string, naming: ProbeNaming): string {
   );
 }
 
+/** The probe that first sends this one's request: itself, unless it asks from a further node. */
+export function findFirstAsker(probe: string, { placed = [] }: ProbeNaming): string {
+  return placed.find((each) => each.probe === probe)?.repeats ?? probe;
+}
+
+/** Names each probe once, however many nodes send its request. */
+export function nameProbes(
+  timelines: readonly { readonly series: { readonly probe: string } }[],
+  naming: ProbeNaming,
+): readonly string[] {
+  const first = new Set(timelines.map(({ series }) => findFirstAsker(series.probe, naming)));
+  return [...first].map((probe) => nameProbe(probe, naming));
+}
+
 /** The Service that a probe asks, unless another probe asks it too. */
 export function findOwnSubject(probe: string, { placed = [] }: ProbeNaming): string | null {
   const own = placed.find((each) => each.probe === probe);
