@@ -26,7 +26,7 @@ spec:
     - id: never-unavailable
       availability: 95%
       probes: [api-read]
-      source: "A drain is no outage of the control plane. 95 % allows one slow read among the twenty or more of a short drain"
+      source: "A drain should not interrupt the control plane. 95 % allows one slow read among the twenty or more of a short drain"
     - id: redundancy-back
       rto: 5m
       of: redundancyRestored

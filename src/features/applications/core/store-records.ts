@@ -36,7 +36,7 @@ export interface StoreSigns {
 export interface Obstacle {
   readonly why: FromMessage & { readonly text: string };
   readonly cure: FromMessage & { readonly text: string };
-  /** The count doesn't apply, as to an engine that Firedrill can't write to, so it is no promise. */
+  /** The count doesn't apply, as to an engine that Firedrill can't write to, so it is left out. */
   readonly isExempt?: true;
 }
 
